@@ -472,6 +472,39 @@ groups:
 
   - name: gossip-application
     rules:
+      - alert: GossipServiceFails
+        # A caller that makes no further call reports this for a minute.
+        expr: sum by (gossip_cluster, member) (gossip_problems{kind="service-fails"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'All calls to {{ $labels.member }} fail at {{ $value }} caller(s)'
+          description: >-
+            /actuator/gossiptraffic (management.endpoints.web.exposure.include=gossiptraffic) of a caller has the last failed calls, and so has its log.
+          runbook_url: docs/observability/ALERTS.md#gossipservicefails
+      - alert: GossipCalledServiceMissing
+        # A caller that makes no further call reports this for a minute.
+        expr: sum by (gossip_cluster, member) (gossip_problems{kind="no-instance"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} caller(s) find no instance of {{ $labels.member }}'
+          description: >-
+            Start an instance, or check the name in the URL of the caller.
+          runbook_url: docs/observability/ALERTS.md#gossipcalledservicemissing
+      - alert: GossipShareUnmet
+        # A caller that makes no further call reports this for a minute.
+        expr: sum by (gossip_cluster, member) (gossip_problems{kind="share-unmet"}) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A version of {{ $labels.member }} has a share but no working instance'
+          description: >-
+            Other versions get its calls. The log of a caller (SHARE_UNMET) names the version. Mend it, or withdraw its share.
+          runbook_url: docs/observability/ALERTS.md#gossipshareunmet
       - alert: GossipCallsFail
         # A caller that makes no further call reports its last failure for up to 92 s.
         expr: sum by (gossip_cluster, member) (gossip_problems{kind="calls-fail"}) > 0

@@ -35,6 +35,25 @@ tests:
         eval_time: 2m
         exp_samples: []
 
+  - name: a trouble of a called service gives one alert for all its callers, unless it is brief
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="service-fails", member="stock"}', values: '1 1 1 0'}
+      - {series: 'gossip_problems{instance="b", kind="service-fails", member="stock"}', values: '1 1 1 0'}
+      - {series: 'gossip_problems{instance="a", kind="no-instance", member="mail"}', values: '1 1 1 0'}
+      - {series: 'gossip_problems{instance="a", kind="no-instance", member="brief"}', values: '1 1 0 0'}
+      - {series: 'gossip_problems{instance="a", kind="share-unmet", member="shop"}', values: '1 1 1 0'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceFails", member="stock"}', value: 1}
+          - {labels: '{alertname="GossipCalledServiceMissing", member="mail"}', value: 1}
+          - {labels: '{alertname="GossipShareUnmet", member="shop"}', value: 1}
+      - expr: *firing
+        eval_time: 3m
+        exp_samples: []
+
   - name: a trouble of the network gives one alert for all who report it
     interval: 1m
     input_series:

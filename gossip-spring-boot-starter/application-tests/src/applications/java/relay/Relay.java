@@ -22,6 +22,7 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -89,6 +90,9 @@ public class Relay {
 
     @PostMapping
     String post(URI uri, @RequestBody String body);
+
+    @DeleteMapping
+    String delete(URI uri);
   }
 
   @RestController
@@ -115,7 +119,9 @@ public class Relay {
           (method, uri, body) ->
               method == HttpMethod.GET
                   ? feign.get(uri)
-                  : body == null ? feign.post(uri) : feign.post(uri, body));
+                  : method == HttpMethod.DELETE
+                      ? feign.delete(uri)
+                      : body == null ? feign.post(uri) : feign.post(uri, body));
       add("rest-client", rests.getObject());
       add("bare-builder", bare);
       for (String library : Libraries.BLOCKING) {

@@ -54,6 +54,12 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     LISTENER_BLOCKED,
     /** The application does not become ready. */
     NOT_READY,
+    /** The application calls a service that has no instance. Its name stands for the member. */
+    NO_INSTANCE,
+    /** All calls of the application to a service fail. Its name stands for the member. */
+    SERVICE_FAILS,
+    /** A version with a share has no working instance. Its service stands for the member. */
+    SHARE_UNMET,
     /** Calls of the application do not reach another member. */
     CALLS_FAIL,
     /** Another member fails and returns again and again. */

@@ -22,10 +22,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param ports Further ports by name, for example grpc or rsocket.
  * @param zone Zone in which the application runs. spring.cloud.loadbalancer.zone unless set.
  * @param region Region in which the application runs.
- * @param weight Share of the calls relative to other instances, for callers with
- *     spring.cloud.loadbalancer.configurations=weighted, and share of the keys. With 0, no caller
+ * @param weight Share of the calls and of the keys, relative to other instances. With 0, no caller
  *     calls the instance.
  * @param version Version of the application. The version in the build information unless set.
+ * @param lane Lane of this instance. It then gets only requests whose header Gossip-Lane has this
+ *     name.
  * @param metadata Further metadata to announce. Replaces automatic metadata with the same key.
  * @param autoMetadata Whether to announce where the management endpoints are.
  * @param initialStatus Status until the readiness of the application is known: starting, up or
@@ -45,6 +46,7 @@ public record GossipInstanceProperties(
     @Nullable String region,
     @DefaultValue("1") int weight,
     @Nullable String version,
+    @Nullable String lane,
     @DefaultValue Map<String, String> metadata,
     @DefaultValue("true") boolean autoMetadata,
     @DefaultValue("starting") ServiceStatus initialStatus) {}

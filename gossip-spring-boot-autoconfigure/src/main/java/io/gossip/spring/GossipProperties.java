@@ -312,6 +312,9 @@ public record GossipProperties(
    *     for instances that it has not called for 10s.
    * @param repeatUnsentCalls Whether a call that got no connection goes to another instance. A POST
    *     or PATCH does so only with a proof that no server has received it.
+   * @param retryBrokenCalls Whether a GET, HEAD or OPTIONS whose connection breaks before the
+   *     answer is retried once at another instance, and a PUT or DELETE on the connection to a
+   *     former process. Needs repeat-unsent-calls.
    * @param endLostCalls Whether a call that waits for a vanished host is ended.
    * @param endLostCallsAfter How long a host must be silent before the calls that wait for it are
    *     ended.
@@ -321,6 +324,8 @@ public record GossipProperties(
    *     one fail or are overloaded.
    * @param avoidInLists Whether a load balancer of your own class does not get instances that are
    *     in quarantine, are suspected or flap. Only for one that can take any instance.
+   * @param trustLaneHeader Whether the header Gossip-Lane of a request counts. If not, it is
+   *     removed. Unless set, false in a gateway and true elsewhere.
    */
   public record Loadbalancer(
       @DefaultValue("true") boolean enabled,
@@ -331,11 +336,13 @@ public record GossipProperties(
       @DefaultValue("round-robin") Strategy strategy,
       @Nullable String loadNumber,
       @DefaultValue("true") boolean repeatUnsentCalls,
+      @DefaultValue("true") boolean retryBrokenCalls,
       @DefaultValue("true") boolean endLostCalls,
       @DefaultValue("20s") Duration endLostCallsAfter,
       @DefaultValue("1m") Duration slowStart,
       @DefaultValue("true") boolean zoneSpillOver,
-      @DefaultValue("false") boolean avoidInLists) {}
+      @DefaultValue("false") boolean avoidInLists,
+      @Nullable Boolean trustLaneHeader) {}
 
   /** How the load balancer chooses an instance. */
   public enum Strategy {

@@ -32,12 +32,16 @@ class ArchitectureTest {
           Map.entry("fleet.prometheus", "GossipTargets"),
           Map.entry("revocation", "GossipRevocation"),
           Map.entry("seeds", "GossipSeed"),
+          Map.entry("traffic", "GossipTraffic"),
           Map.entry("settings|flag", "GossipSettings|GossipFlags"));
 
-  /** The bus checks values as settings do, and nodes without beans read the table of seeds. */
+  /**
+   * The bus checks values as settings do, shares are kept among them, and nodes without beans read
+   * the table of seeds.
+   */
   private static final Map<String, String> FURTHER_USERS =
       Map.of(
-          "settings|flag", ".*\\.(BusRules|GossipBus.*Configuration.*)",
+          "settings|flag", ".*\\.(BusRules|GossipBus.*Configuration.*|GossipTrafficEndpoint)",
           "seeds", ".*\\.(otherregistry\\.(config|seeds)\\..*|SettingsAfterFailedStart)");
 
   @ArchTest

@@ -1,11 +1,13 @@
 package io.gossip.spring.bench;
 
+import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipLoadBalancerAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipTrafficAutoConfiguration;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.io.IOException;
@@ -68,6 +70,10 @@ public class CallBenchmark {
   @Param({"false", "true"})
   public boolean starter;
 
+  /** With {@code share}, one instance has a tenth of the calls; with {@code lane}, it has all. */
+  @Param("none")
+  public String routing;
+
   private final HttpRequest request =
       new MockClientHttpRequest(HttpMethod.GET, URI.create("http://stock/apples"));
   private final ClientHttpResponse answer = new MockClientHttpResponse(BODY, HttpStatus.OK);
@@ -96,6 +102,12 @@ public class CallBenchmark {
     }
     Member[] fleet = Members.fleet("stock", instances);
     Arrays.setAll(fleet, i -> Members.with(fleet[i], Addressee.STATE_KEY, "web"));
+    fleet[0] = Members.with(fleet[0], "service.version", "2");
+    if (routing.equals("lane")) {
+      fleet[0] =
+          Members.with(Members.with(fleet[0], "service.lane", "ada"), "service.lane-of", "stock");
+      request.getHeaders().set("Gossip-Lane", "ada");
+    }
     Membership view = Members.view(Members.member("self", Map.of()), fleet);
     context =
         new SpringApplicationBuilder(Caller.class)
@@ -103,6 +115,9 @@ public class CallBenchmark {
             .properties(properties.toArray(String[]::new))
             .initializers(each -> each.getBeanFactory().addBeanPostProcessor(new MadeUpView(view)))
             .run();
+    if (routing.equals("share")) {
+      context.getBean(GossipNode.class).settings().set("gossip.traffic.stock", "2=10");
+    }
     interceptor = context.getBean(LoadBalancerInterceptor.class);
   }
 
@@ -134,6 +149,7 @@ public class CallBenchmark {
     GossipAutoConfiguration.class,
     GossipDiscoveryClientAutoConfiguration.class,
     GossipLoadBalancerAutoConfiguration.class,
+    GossipTrafficAutoConfiguration.class,
     UtilAutoConfiguration.class,
     SimpleDiscoveryClientAutoConfiguration.class,
     CompositeDiscoveryClientAutoConfiguration.class,

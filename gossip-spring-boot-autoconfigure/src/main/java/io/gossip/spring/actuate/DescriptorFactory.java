@@ -22,7 +22,9 @@ import io.gossip.spring.loadbalancer.calls.QuarantinedInstance;
 import io.gossip.spring.loadbalancer.damping.FlapScore;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.OutsideDirectory;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceDirectory;
@@ -274,7 +276,8 @@ final class DescriptorFactory {
   GossipDescriptor.Member member(
       MemberReport report, List<String> unreachableZones, @Nullable List<TrailEntry> trail) {
     Member member = report.member();
-    ServiceRecord service = ServiceRecord.read(member);
+    GossipInstance instance = LaneState.instanceOf(member);
+    ServiceRecord service = instance == null ? null : instance.service();
     FlapScores scores = explanations.scores();
     QuarantinedInstance quarantine = quarantined.get(member.identity());
     FlapScore score = scores == null ? null : scores.of(member.id());

@@ -114,7 +114,7 @@ public final class GossipInstancesEndpoint {
   }
 
   private Stream<GossipInstance> members(@Nullable String service) {
-    return services.peek().all().stream()
+    return services.peek().allWithLanes().stream()
         .filter(each -> service == null || service.equalsIgnoreCase(each.service().serviceId()));
   }
 

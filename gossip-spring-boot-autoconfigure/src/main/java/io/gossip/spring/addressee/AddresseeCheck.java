@@ -4,6 +4,9 @@ import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.OneLine;
 import io.gossip.spring.discovery.WebAddress;
+import io.gossip.spring.lane.LaneHeader;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.swim.TokenBucket;
 import java.util.List;
@@ -27,6 +30,7 @@ public final class AddresseeCheck {
   private final GossipNode node;
   private final Addressee.Cluster cluster;
   private final Supplier<String> ownService;
+  private final LaneHeader lanes;
   private final MemberCalls calls = new MemberCalls();
   private final long createdAt = System.nanoTime();
   private final TokenBucket warnings = new TokenBucket(1, 1 / 60.0);
@@ -39,11 +43,17 @@ public final class AddresseeCheck {
    *
    * @param ownService returns the name of the application's service, which may change at its start
    */
-  public AddresseeCheck(GossipNode node, Supplier<String> ownService) {
+  public AddresseeCheck(GossipNode node, Supplier<String> ownService, LaneHeader lanes) {
+    this.lanes = lanes;
     this.node = node;
     this.cluster = new Addressee.Cluster(node.cluster());
     this.ownService = ownService;
     this.accepted = cluster.prefixOf("");
+  }
+
+  /** Returns how the lane of a call that is not refused is read. */
+  public LaneHeader lanes() {
+    return lanes;
   }
 
   /** Returns the calls that the web server has not refused. */
@@ -93,10 +103,11 @@ public final class AddresseeCheck {
   }
 
   private static boolean isAt(WebAddress address, Member member) {
-    ServiceRecord service = ServiceRecord.read(member);
-    if (service == null) {
+    GossipInstance instance = LaneState.instanceOf(member);
+    if (instance == null) {
       return false;
     }
+    ServiceRecord service = instance.service();
     String registered = service.registeredHost();
     List<WebAddress> announced = WebAddress.parseAll(ServiceRecord.addresses(member));
     return announced.contains(address)

@@ -1,6 +1,7 @@
 package io.gossip.spring.addressee;
 
 import io.gossip.spring.discovery.WebAddress;
+import io.gossip.spring.lane.Lane;
 import java.nio.charset.StandardCharsets;
 import org.springframework.core.Ordered;
 import org.springframework.http.MediaType;
@@ -10,7 +11,9 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import reactor.core.publisher.Mono;
 
-/** Checks the addressee of each request of a WebFlux application, before all filters. */
+/**
+ * Reads the addressee and the lane of each request of a WebFlux application, before all filters.
+ */
 public final class ReactiveReceiver implements HttpHandlerDecoratorFactory, Ordered {
 
   private final AddresseeCheck check;
@@ -32,16 +35,30 @@ public final class ReactiveReceiver implements HttpHandlerDecoratorFactory, Orde
     return (request, response) -> {
       String header = request.getHeaders().getFirst(Addressee.HEADER);
       if (header == null) {
-        return application.handle(request, response);
+        return inLane(application, request, response);
       }
       Addressee addressee = new Addressee(header);
       return check.refuses(addressee, () -> WebAddress.ofSocket(request.getLocalAddress()))
           ? refuse(addressee, request, response)
-          : application
-              .handle(withoutHeader(request), response)
+          : inLane(application, withoutHeader(request), response)
               .doFirst(check.calls()::begin)
               .doFinally(_ -> check.calls().end());
     };
+  }
+
+  private Mono<Void> inLane(
+      HttpHandler application, ServerHttpRequest request, ServerHttpResponse response) {
+    String header = request.getHeaders().getFirst(Lane.HEADER);
+    if (header == null) {
+      return application.handle(request, response);
+    }
+    String lane = check.lanes().read(header);
+    return lane == null
+        ? application.handle(
+            request.mutate().headers(all -> all.remove(Lane.HEADER)).build(), response)
+        : application
+            .handle(request, response)
+            .contextWrite(context -> context.put(Lane.KEY, lane));
   }
 
   private static ServerHttpRequest withoutHeader(ServerHttpRequest request) {

@@ -1,6 +1,7 @@
 package io.gossip.spring.addressee;
 
 import io.gossip.spring.discovery.WebAddress;
+import io.gossip.spring.lane.Lane;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -25,7 +26,10 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Checks the addressee of each request of a servlet application, before all other filters. */
+/**
+ * Reads the addressee and the lane of each request of a servlet application, before all other
+ * filters.
+ */
 @Fallback
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 public final class ServletReceiver extends FilterRegistrationBean<Filter>
@@ -61,7 +65,7 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
         throws IOException, ServletException {
       if (!(request instanceof HttpServletRequest http)
           || http.getHeader(Addressee.HEADER) == null) {
-        chain.doFilter(request, response);
+        inLane(request, response, chain);
         return;
       }
       Addressee addressee = new Addressee(http.getHeader(Addressee.HEADER));
@@ -72,10 +76,25 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
         MemberCalls calls = check.obtain().calls();
         calls.begin();
         try {
-          chain.doFilter(new WithoutHeader(http), response);
+          inLane(new WithoutHeader(http, Addressee.HEADER), response, chain);
         } finally {
           calls.end();
         }
+      }
+    }
+
+    private void inLane(ServletRequest request, ServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      if (!(request instanceof HttpServletRequest http) || http.getHeader(Lane.HEADER) == null) {
+        chain.doFilter(request, response);
+        return;
+      }
+      String lane = check.obtain().lanes().read(http.getHeader(Lane.HEADER));
+      String former = Lane.swap(lane);
+      try {
+        chain.doFilter(lane == null ? new WithoutHeader(http, Lane.HEADER) : http, response);
+      } finally {
+        Lane.swap(former);
       }
     }
   }
@@ -104,8 +123,11 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
 
   private static final class WithoutHeader extends HttpServletRequestWrapper {
 
-    WithoutHeader(HttpServletRequest request) {
+    private final String hidden;
+
+    WithoutHeader(HttpServletRequest request, String hidden) {
       super(request);
+      this.hidden = hidden;
     }
 
     @Override
@@ -126,10 +148,13 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
     }
 
     private boolean hides(String name) {
-      return Addressee.HEADER.equalsIgnoreCase(name)
-          && Collections.list(super.getHeaderNames()).stream()
-              .flatMap(other -> Collections.list(super.getHeaders(other)).stream())
-              .noneMatch(Addressee::isNamedIn);
+      return hidden.equalsIgnoreCase(name) && !(hidden.equals(Addressee.HEADER) && isSigned());
+    }
+
+    private boolean isSigned() {
+      return Collections.list(super.getHeaderNames()).stream()
+          .flatMap(other -> Collections.list(super.getHeaders(other)).stream())
+          .anyMatch(Addressee::isNamedIn);
     }
   }
 }

@@ -216,7 +216,10 @@ public final class GossipAutoConfiguration {
         environment,
         definition(instance, environment, node, build),
         new LocalServiceSettings(
-            instance.register(), properties.status().readiness(), instance.autoMetadata()));
+            instance.register(),
+            properties.status().readiness(),
+            instance.autoMetadata(),
+            instance.lane()));
   }
 
   private static GossipInstanceProperties withDefaults(

@@ -8,6 +8,7 @@ import io.gossip.spring.loadbalancer.grpc.DiscoveryScheme;
 import io.gossip.spring.loadbalancer.grpc.GrpcReceiver;
 import io.gossip.spring.loadbalancer.grpc.GrpcServers;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Shares;
 import io.gossip.spring.service.ViewWatch;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
@@ -20,6 +21,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 
@@ -40,6 +42,7 @@ public final class GossipGrpcAutoConfiguration {
     DiscoveryScheme gossipGrpcScheme(
         ObjectProvider<GossipNode> node,
         ObjectProvider<GossipServices> services,
+        ObjectProvider<Shares.Source> shares,
         GossipProperties properties,
         AfterLastBean last) {
       boolean avoidsSuspects =
@@ -48,6 +51,7 @@ public final class GossipGrpcAutoConfiguration {
           new DiscoveryScheme(
               new GrpcServers(
                   services::getObject,
+                  () -> shares.getIfAvailable(() -> Shares.Source.NONE),
                   () -> node.getObject().cluster(),
                   avoidsSuspects,
                   InstantSource.system(),
@@ -60,6 +64,14 @@ public final class GossipGrpcAutoConfiguration {
     <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannels(
         DiscoveryScheme scheme) {
       return (target, builder) -> scheme.assign(builder);
+    }
+
+    /** Comes after the customizer for Spring gRPC's properties, and before the application's. */
+    @Bean
+    @Order(1)
+    <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcRoutes(
+        DiscoveryScheme scheme, Environment environment) {
+      return (name, builder) -> scheme.route(name, builder, environment);
     }
 
     /** Comes last, because the interceptor that a server gets last runs first. */

@@ -15,6 +15,7 @@ import io.gossip.spring.loadbalancer.KeyRouting;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Shares;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -82,6 +83,7 @@ public final class GossipLoadBalancerAutoConfiguration {
       CallTable table,
       ObjectProvider<FlapScores> scores,
       ObjectProvider<KeyRouting.Source> keys,
+      ObjectProvider<Shares.Source> shares,
       GossipProperties properties) {
     boolean avoidSuspects = properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
     return new InstanceChoices(
@@ -90,7 +92,8 @@ public final class GossipLoadBalancerAutoConfiguration {
         table,
         scores.getIfAvailable(),
         avoidSuspects,
-        keys.getIfAvailable(() -> service -> null));
+        keys.getIfAvailable(() -> service -> null),
+        shares.getIfAvailable(() -> Shares.Source.NONE));
   }
 
   @Bean

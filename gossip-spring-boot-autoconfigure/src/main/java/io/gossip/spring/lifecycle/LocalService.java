@@ -2,6 +2,7 @@ package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.AddressText;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import io.gossip.spring.service.StatusCause;
@@ -287,6 +288,11 @@ public final class LocalService {
     }
   }
 
+  /** Returns the lane of the instance; {@code null} for a usual one. */
+  public @Nullable String lane() {
+    return settings.lane();
+  }
+
   /** Returns the id of the instance. */
   public synchronized String instanceId() {
     return definition.instanceId();
@@ -486,7 +492,9 @@ public final class LocalService {
     ServiceRecord wanted = announced ? record() : null;
     wasCallable |= wanted != null && wanted.status() == ServiceStatus.UP;
     Map<String, @Nullable String> changes =
-        ServiceRecord.changes(node.state(), wanted, memberHost());
+        wanted == null || settings.lane() == null
+            ? ServiceRecord.changes(node.state(), wanted, memberHost())
+            : LaneState.changes(node.state(), wanted, memberHost(), settings.lane());
     String cause = wanted == null ? null : statusCause();
     if (cause != null && cause.equals(node.state().get(StatusCause.KEY)) && changes.size() == 1) {
       return; // the only change would be to remove the cause

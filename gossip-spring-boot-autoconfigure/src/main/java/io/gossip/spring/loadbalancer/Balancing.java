@@ -61,7 +61,10 @@ public record Balancing(CallTable table, LostCalls lost, AttemptRules rules, Lea
     return new Balancing(
         table,
         lost,
-        new AttemptRules(balancer.repeatUnsentCalls(), balancer.endLostCalls() ? lost : null),
+        new AttemptRules(
+            balancer.repeatUnsentCalls(),
+            balancer.retryBrokenCalls(),
+            balancer.endLostCalls() ? lost : null),
         new LeastBusy(
             loads.isEmpty() ? instance -> Double.NaN : loads.getFirst(),
             bound -> ThreadLocalRandom.current().nextInt(bound)));

@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.spring.loadbalancer.clients.Requests;
 import io.gossip.spring.service.StatusCause;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
@@ -67,6 +68,13 @@ enum CallFailure {
       cause = cause.getCause();
     }
     return found;
+  }
+
+  /** Returns whether an open connection has failed, and no time-out was the reason. */
+  static boolean isDropped(@Nullable Throwable thrown) {
+    return of(thrown) == BROKEN
+        && causes(thrown)
+            .noneMatch(each -> isTimeout(each) || each instanceof InterruptedIOException);
   }
 
   /** Returns whether a failure to connect says that it was at this address. */

@@ -2,7 +2,9 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.CallLabel;
 import io.gossip.spring.loadbalancer.calls.Callee;
+import io.gossip.spring.loadbalancer.calls.FailedCall;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.calls.Standing;
 import io.gossip.spring.loadbalancer.clients.Attempt;
@@ -13,6 +15,7 @@ import io.gossip.spring.loadbalancer.clients.RoutedCall;
 import io.gossip.spring.service.GossipInstance;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -21,6 +24,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.http.HttpMethod;
 
 /** Records the start and the end of each load-balanced call to one service. */
 final class CallTracker implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
@@ -35,18 +39,22 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
   private final InstanceChoice instances;
   private final AttemptRules rules;
   private final Predicate<Callee> isClosed;
+  private final BiConsumer<Map<String, Object>, FailedCall> spans;
 
   /**
    * Creates the tracker.
    *
    * @param isClosed tries whether an instance accepts no connection
+   * @param spans gets each failed call, with the attributes of its request
    */
   CallTracker(
       String service,
       Addressee.Cluster cluster,
       InstanceChoice choice,
       AttemptRules rules,
-      Predicate<Callee> isClosed) {
+      Predicate<Callee> isClosed,
+      BiConsumer<Map<String, Object>, FailedCall> spans) {
+    this.spans = spans;
     this.service = service;
     this.cluster = cluster;
     this.calls = choice.calls();
@@ -71,10 +79,13 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       return;
     }
     Callee callee = instances.identities().callee(instance);
-    Call call = calls.begin(callee, request, isOfSession(request, instance));
+    GossipInstance member = instances.identities().memberOf(instance);
+    Call call =
+        calls.begin(
+            callee, request, isOfSession(request, instance), label(request, instance, member));
     Attempt attempt =
         new Attempt(
-            calls, call, addresseeOf(instance, callee), rules, thrown -> bodyFailed(call, thrown));
+            calls, call, addresseeOf(member, callee), rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
@@ -92,6 +103,10 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     if (attempts != null) {
       attempts.stopWatching();
     }
+    if (completion.status() == CompletionContext.Status.DISCARD) {
+      calls.foundNoInstance(label(request, null, null));
+      return;
+    }
     Call call = calls.find(request);
     if (call == null || (attempts != null && attempts.isWebSocket())) {
       return;
@@ -103,22 +118,46 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     } else if (attributes.get(ANSWER) != null) { // the gateway has only failed to pass it on
       calls.end(call, Call.End.ANSWERED, "");
     } else {
-      Throwable thrown = completion.getThrowable();
-      RequestData data = Requests.data(request);
-      boolean mayHaveArrived =
-          data != null
-              && CallFailure.mayBeSecondTry(thrown, data.getHttpMethod())
-              && calls.wasOvertaken(call);
-      calls.end(
-          call,
-          mayHaveArrived ? Call.End.BROKEN : end(thrown, call.callee()),
-          CallFailure.describe(thrown));
+      endWithoutAnswer(call, completion.getThrowable(), Requests.data(request));
+    }
+    FailedCall failure = call.failure();
+    if (failure != null) {
+      spans.accept(attributes, failure);
     }
   }
 
+  private void endWithoutAnswer(Call call, @Nullable Throwable thrown, @Nullable RequestData data) {
+    boolean mayBeSecondTry =
+        data != null && CallFailure.mayBeSecondTry(thrown, data.getHttpMethod());
+    boolean wasSecondTry = mayBeSecondTry && calls.wasOvertaken(call);
+    Call.End end = wasSecondTry ? Call.End.BROKEN : end(thrown, call.callee());
+    if (wasSecondTry || CallFailure.isDropped(thrown)) {
+      call.setFate(Call.Fate.DROPPED);
+    } else if (instances.identities().isLeaving(call.callee().identity())) {
+      call.setFate(Call.Fate.PERHAPS_REDIRECTED);
+    } else if (mayBeSecondTry) {
+      call.setFate(Call.Fate.PERHAPS_DROPPED);
+    }
+    calls.end(call, end, CallFailure.describe(thrown));
+  }
+
+  private CallLabel label(
+      @Nullable Request<?> request,
+      @Nullable ServiceInstance instance,
+      @Nullable GossipInstance member) {
+    RequestData data = Requests.data(request);
+    HttpMethod method = data == null ? null : data.getHttpMethod();
+    String id = instance == null ? null : instance.getInstanceId();
+    return new CallLabel(
+        method == null ? null : method.name(),
+        data == null ? null : data.getUrl(),
+        member == null ? id : member.service().instanceId(),
+        instance == null ? null : InstanceIdentities.versionOf(instance, member),
+        member == null ? null : member.lane());
+  }
+
   /** The name is the one that the member announces, whichever alias the caller has used. */
-  private @Nullable Addressee addresseeOf(ServiceInstance instance, Callee callee) {
-    GossipInstance offered = instances.identities().memberOf(instance);
+  private @Nullable Addressee addresseeOf(@Nullable GossipInstance offered, Callee callee) {
     return offered != null && Addressee.Server.WEB.isAt(offered.member())
         ? cluster.of(offered.service().serviceId(), callee.host(), callee.port())
         : null;

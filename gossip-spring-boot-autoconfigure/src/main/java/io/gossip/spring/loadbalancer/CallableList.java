@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 
@@ -33,6 +34,17 @@ record CallableList(
   @Override
   public Flux<List<ServiceInstance>> get() {
     return ReactiveLookUp.of(instances, this::lookUp);
+  }
+
+  @Override
+  @SuppressWarnings("rawtypes") // as inherited
+  public Flux<List<ServiceInstance>> get(Request request) {
+    return ReactiveLookUp.of(
+        instances,
+        () -> {
+          List<ServiceInstance> lane = choice.lanes().of(request);
+          return lane.isEmpty() ? lookUp() : Flux.just(filter.apply(lane));
+        });
   }
 
   private Flux<List<ServiceInstance>> lookUp() {

@@ -1,9 +1,12 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
+import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.LeastBusy;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
+import io.gossip.spring.loadbalancer.clients.NextAttempt;
 import io.gossip.spring.loadbalancer.clients.Retries;
+import io.gossip.spring.loadbalancer.portcheck.PortProbe;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,7 @@ import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * The default load balancer of one service. It takes the instances in turn, or the least busy
@@ -32,6 +36,9 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
 
   /** Operators know the warning by this logger. */
   private static final Logger log = LoggerFactory.getLogger(RoundRobinLoadBalancer.class);
+
+  /** The most ports that are tried for one attempt. */
+  private static final int PROBES = 4;
 
   private final String service;
   private final SingletonSupplier<ServiceInstanceListSupplier> list;
@@ -62,24 +69,52 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Mono<Response<ServiceInstance>> choose(Request request) {
-    List<Identity> failed = Retries.formerInstances(request, identity);
+    NextAttempt attempt = Retries.next(request, identity);
     ServiceInstance previous = Retries.previousInstance(request);
     // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list.
     // Otherwise it removes one copy, and a weighted list has several.
     boolean mayRepeat =
         previous != null && !(list.obtain() instanceof RetryAwareServiceInstanceListSupplier);
-    String key = choice.key(request); // a list of the application has not applied it
-    return list.obtain()
-        .get(request)
-        .next()
-        .map(selection ->
-            chooseFrom(
-                choice.forKey(key, selection),
-                mayRepeat && selection.contains(previous) ? List.of() : failed));
+    String key = choice.key(request); // a list of the application has applied neither key nor lane
+    Mono<Response<ServiceInstance>> chosen =
+        list.obtain()
+            .get(request)
+            .next()
+            .map(selection ->
+                chooseFrom(
+                    choice.forKey(key, choice.lanes().replace(request, selection)),
+                    mayRepeat && selection.contains(previous) ? NextAttempt.FIRST : attempt));
+    return attempt.isLast() && attempt.again() == null ? withOpenPort(chosen, PROBES) : chosen;
+  }
+
+  /**
+   * Some clients report a refusal also if the instance has received the request and then died. So
+   * the last attempt of a call must not be spent on a port that is closed already.
+   */
+  private Mono<Response<ServiceInstance>> withOpenPort(
+      Mono<Response<ServiceInstance>> choosing, int probes) {
+    return probes == 0
+        ? choosing
+        : choosing
+            .publishOn(Schedulers.boundedElastic())
+            .filter(chosen -> !isRefused(chosen.getServer()))
+            .switchIfEmpty(Mono.defer(() -> withOpenPort(choosing, probes - 1)));
+  }
+
+  private boolean isRefused(@Nullable ServiceInstance instance) {
+    Callee callee =
+        instance == null || instance.getHost() == null
+            ? null
+            : choice.identities().callee(instance);
+    if (callee == null || !PortProbe.isRefused(callee)) {
+      return false;
+    }
+    choice.calls().portIsClosed(callee.identity(), /* wasRefused= */ true);
+    return true;
   }
 
   private Response<ServiceInstance> chooseFrom(
-      List<ServiceInstance> selection, List<Identity> failed) {
+      List<ServiceInstance> selection, NextAttempt attempt) {
     if (selection.isEmpty()) {
       log.warn("No servers available for service: {}{}", service, adviceForHost());
       return new EmptyResponse();
@@ -87,8 +122,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
     if (!hasHadInstances) { // spares each call a write to shared memory
       hasHadInstances = true;
     }
-    List<ServiceInstance> preferred = choice.preferred(selection);
-    List<ServiceInstance> rest = choice.without(failed, preferred);
+    List<ServiceInstance> rest = candidates(selection, attempt);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls
@@ -102,6 +136,17 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       callback.selectedServiceInstance(chosen);
     }
     return new DefaultResponse(chosen);
+  }
+
+  private List<ServiceInstance> candidates(List<ServiceInstance> selection, NextAttempt attempt) {
+    if (attempt.again() != null) {
+      for (ServiceInstance each : selection) {
+        if (identity.apply(each).equals(attempt.again())) {
+          return List.of(each);
+        }
+      }
+    }
+    return choice.without(attempt.failed(), choice.preferred(selection, attempt.failed()));
   }
 
   /** A leftover {@code @LoadBalanced} has done nothing until the starter brought a balancer. */

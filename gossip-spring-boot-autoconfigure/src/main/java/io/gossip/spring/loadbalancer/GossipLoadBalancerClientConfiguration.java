@@ -135,14 +135,16 @@ public final class GossipLoadBalancerClientConfiguration {
 
   @Bean
   CallTracker gossipCallTracker(
-      Environment environment, GossipNode node, InstanceChoices choices, Balancing balancing) {
-    String service = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
+      ApplicationContext context, GossipNode node, InstanceChoices choices, Balancing balancing) {
+    String service =
+        context.getEnvironment().getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
     return new CallTracker(
         service,
         new Addressee.Cluster(node.cluster()),
         choices.of(service),
         balancing.rules(),
-        PortProbe::isClosed);
+        PortProbe::isClosed,
+        FailureSpans.of(context));
   }
 
   @Bean

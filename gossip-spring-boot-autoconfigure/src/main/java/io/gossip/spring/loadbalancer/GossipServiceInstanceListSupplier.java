@@ -64,7 +64,7 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
     return narrowed(
         list -> list.get(request),
         choice.key(request),
-        Retries.formerInstances(request, choice.identities()::of));
+        Retries.next(request, choice.identities()::of).failed());
   }
 
   private Flux<List<ServiceInstance>> narrowed(

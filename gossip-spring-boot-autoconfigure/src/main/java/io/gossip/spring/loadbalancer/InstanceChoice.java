@@ -5,6 +5,8 @@ import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.calls.Standing;
+import io.gossip.spring.service.Shares;
+import io.gossip.spring.service.Split;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +22,8 @@ import org.springframework.cloud.client.loadbalancer.Request;
 
 /**
  * Narrows the instances of one service that an application has selected to those among which a call
- * is placed: it leaves out those to avoid, and then prefers the zone. Thread-safe.
+ * is placed: it takes a version by the shares, leaves out those to avoid, and then prefers the
+ * zone. Thread-safe.
  */
 final class InstanceChoice {
 
@@ -30,8 +33,12 @@ final class InstanceChoice {
       Reasons reasons,
       @Nullable ZonePreference zone,
       boolean isZoneWorse,
+      Shares shares,
       List<ServiceInstance> open,
-      List<ServiceInstance> preferred) {}
+      Split<Preferred> preferred) {}
+
+  /** The instances that are not avoided, and the same repeated by their weights. */
+  private record Preferred(List<ServiceInstance> instances, List<ServiceInstance> turns) {}
 
   private static final Logger log = LoggerFactory.getLogger(InstanceChoice.class);
 
@@ -41,6 +48,9 @@ final class InstanceChoice {
   private final Supplier<CallableInstances> known;
   private final Function<CallableInstances, Reasons> reasons;
   private final @Nullable KeyRouting keys;
+  private final LaneInstances lanes;
+  private final Shares.Source shares;
+  private final Split.Turn turn = new Split.Turn();
   private volatile @Nullable CallableInstances listed;
   private volatile @Nullable CallableInstances zoneReportedFor;
   private volatile @Nullable Result last;
@@ -57,9 +67,13 @@ final class InstanceChoice {
   InstanceChoice(
       ServiceCalls calls,
       InstanceIdentities identities,
+      LaneInstances lanes,
       Supplier<CallableInstances> known,
       Function<CallableInstances, Reasons> reasons,
-      @Nullable KeyRouting keys) {
+      @Nullable KeyRouting keys,
+      Shares.Source shares) {
+    this.lanes = lanes;
+    this.shares = shares;
     this.keys = keys;
     this.calls = calls;
     this.identities = identities;
@@ -73,6 +87,24 @@ final class InstanceChoice {
 
   InstanceIdentities identities() {
     return identities;
+  }
+
+  LaneInstances lanes() {
+    return lanes;
+  }
+
+  boolean hasInstances() {
+    return !known.get().all().isEmpty();
+  }
+
+  /** Returns the versions that have a share, and no instance that works. */
+  List<String> unmetVersions() {
+    Shares now = shares.of(calls.name());
+    if (now.isEmpty()) {
+      return List.of();
+    }
+    CallableInstances all = known.get();
+    return new VersionGroups(now, all.all(), reasons.apply(all), List.of(), identities).unmet();
   }
 
   /** Returns the id of a chosen instance, which the gateway for Web MVC does not pass on. */
@@ -115,7 +147,7 @@ final class InstanceChoice {
   }
 
   /** Returns the instances of any list among which the starter's balancer chooses. */
-  List<ServiceInstance> preferred(List<ServiceInstance> selection) {
+  List<ServiceInstance> preferred(List<ServiceInstance> selection, List<Identity> failed) {
     if (!hasStartersBalancer) {
       hasStartersBalancer = true;
     }
@@ -123,7 +155,14 @@ final class InstanceChoice {
       return narrowed.preferred();
     }
     list(known.get());
-    return new AvoidedInstances(selection, reasons(), identities::of).rest();
+    Reasons now = reasons();
+    return split(
+            selection,
+            now,
+            shares.of(calls.name()),
+            failed,
+            group -> new AvoidedInstances(group, now, identities::of).rest())
+        .next(turn);
   }
 
   /**
@@ -135,32 +174,69 @@ final class InstanceChoice {
   NarrowedList narrow(
       List<ServiceInstance> selection, @Nullable ZonePreference zone, List<Identity> failed) {
     Reasons now = reasons();
+    Shares sharesNow = shares.of(calls.name());
     Result result = last;
-    if (zone != null && !failed.isEmpty()) {
-      result = narrow(selection, now, zone, failed);
+    if (!failed.isEmpty()) {
+      result = narrow(selection, now, zone, sharesNow, failed);
     } else if (result == null
         || result.selection != selection
         || result.zone != zone
+        || result.shares != sharesNow
         || result.isZoneWorse != calls.isZoneWorse()
         || !result.reasons.isSameAs(now)) {
-      result = narrow(selection, now, zone, List.of());
+      result = narrow(selection, now, zone, sharesNow, List.of());
       last = result;
     }
-    return new NarrowedList(avoidsInLists ? result.preferred : result.open, result.preferred);
+    Preferred preferred = result.preferred.next(turn);
+    return new NarrowedList(avoidsInLists ? preferred.instances : result.open, preferred.turns);
   }
 
   private Result narrow(
       List<ServiceInstance> selection,
       Reasons now,
       @Nullable ZonePreference zone,
+      Shares sharesNow,
       List<Identity> failed) {
+    boolean isZoneWorse = calls.isZoneWorse();
+    Split<Preferred> preferred =
+        split(
+            selection,
+            now,
+            sharesNow,
+            failed,
+            group -> {
+              List<ServiceInstance> rest =
+                  narrow(group, now, zone, failed, /* withGuesses= */ true);
+              return new Preferred(rest, RepeatedByWeight.ifUnequal(rest));
+            });
+    List<ServiceInstance> open = narrow(selection, now, zone, failed, /* withGuesses= */ false);
+    return new Result(selection, now, zone, isZoneWorse, sharesNow, open, preferred);
+  }
+
+  private <T> Split<T> split(
+      List<ServiceInstance> selection,
+      Reasons now,
+      Shares sharesNow,
+      List<Identity> failed,
+      Function<List<ServiceInstance>, T> prepare) {
+    return sharesNow.isEmpty() || selection.size() < 2
+        ? new Split<>(prepare.apply(selection))
+        : new VersionGroups(sharesNow, selection, now, failed, identities).split(prepare);
+  }
+
+  private List<ServiceInstance> narrow(
+      List<ServiceInstance> selection,
+      Reasons now,
+      @Nullable ZonePreference zone,
+      List<Identity> failed,
+      boolean withGuesses) {
     AvoidedInstances avoided = new AvoidedInstances(selection, now, identities::of);
     List<ServiceInstance> open =
         new AvoidedInstances(selection, now.withoutGuesses(), identities::of).rest();
-    boolean isZoneWorse = calls.isZoneWorse();
     if (zone == null) {
-      return new Result(selection, now, null, isZoneWorse, open, avoided.rest());
+      return withGuesses ? avoided.rest() : open;
     }
+    boolean isZoneWorse = calls.isZoneWorse();
     reportZone(zone);
     Predicate<ServiceInstance> isSound =
         each -> {
@@ -170,6 +246,9 @@ final class InstanceChoice {
               && avoided.reason(identity) == null
               && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
         };
+    if (!withGuesses) {
+      return zone.apply(selection, open, isSound);
+    }
     List<ServiceInstance> preferred = zone.apply(selection, avoided.rest(), isSound);
     if (failed.isEmpty() && zone.spillsOver(open, preferred) && !hasSpilledOver.getAndSet(true)) {
       log.info(
@@ -177,8 +256,7 @@ final class InstanceChoice {
           calls.name(),
           zone.config().getZone());
     }
-    return new Result(
-        selection, now, zone, isZoneWorse, zone.apply(selection, open, isSound), preferred);
+    return preferred;
   }
 
   /**
@@ -191,7 +269,7 @@ final class InstanceChoice {
     }
     Map<Identity, Standing> standings = calls.standings();
     List<ServiceInstance> others =
-        instances.stream()
+        RepeatedByWeight.once(instances).stream()
             .filter(each -> !failed.contains(identities.of(each)))
             .filter(
                 each -> standings.getOrDefault(identities.of(each), Standing.NEW) == Standing.NEW)

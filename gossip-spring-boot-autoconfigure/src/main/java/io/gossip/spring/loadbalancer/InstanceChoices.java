@@ -2,6 +2,7 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.discovery.WebAddress;
@@ -17,6 +18,7 @@ import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.Shares;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,7 @@ public final class InstanceChoices implements CallerChoice {
   private final @Nullable FlapScores scores;
   private final boolean avoidSuspects;
   private final KeyRouting.Source keys;
+  private final Shares.Source shares;
   private final Map<String, InstanceChoice> choices = new ConcurrentHashMap<>();
   private final Map<String, Explained> explained = new ConcurrentHashMap<>();
 
@@ -53,7 +56,9 @@ public final class InstanceChoices implements CallerChoice {
       CallTable table,
       @Nullable FlapScores scores,
       boolean avoidSuspects,
-      KeyRouting.Source keys) {
+      KeyRouting.Source keys,
+      Shares.Source shares) {
+    this.shares = shares;
     this.keys = keys;
     this.services = services;
     this.instances = instances;
@@ -111,6 +116,11 @@ public final class InstanceChoices implements CallerChoice {
   }
 
   @Override
+  public List<Problem> problems() {
+    return choices.values().stream().flatMap(each -> ServiceProblems.of(each).stream()).toList();
+  }
+
+  @Override
   public boolean includesSuspects() {
     return !avoidSuspects;
   }
@@ -137,9 +147,11 @@ public final class InstanceChoices implements CallerChoice {
           return new InstanceChoice(
               calls,
               new InstanceIdentities(name, services),
+              new LaneInstances(name, services),
               () -> instances.known(name),
               all -> reasons(calls, all, true),
-              keys.of(name));
+              keys.of(name),
+              shares);
         });
   }
 

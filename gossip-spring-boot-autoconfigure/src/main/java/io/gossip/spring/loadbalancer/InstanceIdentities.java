@@ -6,12 +6,15 @@ import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.ServiceDirectory;
 import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.ServiceStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -22,11 +25,14 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class InstanceIdentities {
 
-  private record Addresses(List<GossipInstance> from, Map<WebAddress, GossipInstance> members) {}
+  private record Addresses(
+      List<GossipInstance> from,
+      List<GossipInstance> inLanes,
+      Map<WebAddress, GossipInstance> members) {}
 
   private final String service;
   private final GossipServices services;
-  private volatile Addresses addresses = new Addresses(List.of(), Map.of());
+  private volatile Addresses addresses = new Addresses(List.of(), List.of(), Map.of());
 
   InstanceIdentities(String service, GossipServices services) {
     this.service = service.toLowerCase(Locale.ROOT);
@@ -44,6 +50,25 @@ final class InstanceIdentities {
     return ours != null ? ours.instance() : members().get(WebAddress.of(instance));
   }
 
+  /** Returns {@code null} if the instance has no version. */
+  @Nullable String versionOf(ServiceInstance instance) {
+    return versionOf(instance, memberOf(instance));
+  }
+
+  static @Nullable String versionOf(ServiceInstance instance, @Nullable GossipInstance member) {
+    if (member != null) {
+      return member.service().version();
+    }
+    Map<String, String> metadata = instance.getMetadata();
+    return metadata == null ? null : metadata.get("version");
+  }
+
+  /** Returns whether an instance has announced that it stops. */
+  boolean isLeaving(Identity instance) {
+    GossipInstance member = services.peek().of(instance.id());
+    return member != null && member.service().status() == ServiceStatus.LEAVING;
+  }
+
   Callee callee(ServiceInstance instance) {
     int port = instance.getPort() > 0 ? instance.getPort() : WebAddress.of(instance).port();
     return new Callee(
@@ -55,18 +80,20 @@ final class InstanceIdentities {
 
   @SuppressWarnings("ReferenceEquality") // each change creates a new list
   private Map<WebAddress, GossipInstance> members() {
-    List<GossipInstance> now = services.peek().instances(service);
+    ServiceDirectory directory = services.peek();
+    List<GossipInstance> now = directory.instances(service);
+    List<GossipInstance> inLanes = directory.instancesInLanes(service);
     Addresses known = addresses;
-    if (known.from != now) {
+    if (known.from != now || known.inLanes != inLanes) {
       Map<WebAddress, GossipInstance> members = new HashMap<>();
-      for (GossipInstance each : now) {
+      for (GossipInstance each : Stream.concat(inLanes.stream(), now.stream()).toList()) {
         ServiceRecord offer = each.service();
         members.put(new WebAddress(offer.uriHost(), offer.port()), each);
         if (offer.registeredHost() != null) {
           members.put(new WebAddress(offer.registeredHost(), offer.port()), each);
         }
       }
-      known = new Addresses(now, members);
+      known = new Addresses(now, inLanes, members);
       addresses = known;
     }
     return known.members;

@@ -25,7 +25,7 @@ final class NarrowedList extends AbstractList<ServiceInstance> implements Random
     return isShared;
   }
 
-  /** Returns the instances that are not avoided for any reason. */
+  /** Returns the instances that are not avoided for any reason, repeated by their weights. */
   List<ServiceInstance> preferred() {
     return preferred;
   }

@@ -38,6 +38,21 @@ public final class RepeatedByWeight extends AbstractList<ServiceInstance> implem
     }
   }
 
+  /** Returns the instances themselves if all have the same weight. */
+  static List<ServiceInstance> ifUnequal(List<ServiceInstance> instances) {
+    for (int i = 1; i < instances.size(); i++) {
+      if (weightOf(instances.get(i)) != weightOf(instances.get(i - 1))) {
+        return new RepeatedByWeight(instances);
+      }
+    }
+    return instances;
+  }
+
+  /** Returns the instances of any list without the repetitions that this class has added. */
+  static List<ServiceInstance> once(List<ServiceInstance> list) {
+    return list instanceof RepeatedByWeight weighted ? weighted.instances : list;
+  }
+
   /** Halves the instances again and again. Two halves share their turns as evenly as possible. */
   @Override
   public ServiceInstance get(int index) {

@@ -15,10 +15,7 @@ import reactor.core.publisher.Flux;
  */
 class WeightedList extends WeightedServiceInstanceListSupplier {
 
-  /** All instances of the list, and those that are not avoided. */
-  private record Last(RepeatedByWeight all, RepeatedByWeight preferred) {}
-
-  private volatile @Nullable Last last;
+  private volatile @Nullable RepeatedByWeight last;
 
   WeightedList(ServiceInstanceListSupplier list) {
     super(list);
@@ -39,21 +36,13 @@ class WeightedList extends WeightedServiceInstanceListSupplier {
     if (list.size() == 1) { // as for a session, which must not replace the result that is kept
       return list;
     }
-    List<ServiceInstance> rest =
-        list instanceof NarrowedList narrowed ? narrowed.preferred() : list;
-    Last known = last;
-    RepeatedByWeight all = weigh(list, known == null ? null : known.all);
-    RepeatedByWeight preferred =
-        weigh(rest, known == null || areSame(list, rest) ? all : known.preferred);
-    last = new Last(all, preferred);
-    return new NarrowedList(all, preferred);
-  }
-
-  private static RepeatedByWeight weigh(
-      List<ServiceInstance> instances, @Nullable RepeatedByWeight known) {
-    return known != null && areSame(instances, known.instances)
-        ? known
-        : new RepeatedByWeight(instances);
+    RepeatedByWeight all = last;
+    if (all == null || !areSame(list, all.instances)) {
+      all = new RepeatedByWeight(list);
+      last = all;
+    }
+    return new NarrowedList(
+        all, list instanceof NarrowedList narrowed ? narrowed.preferred() : all);
   }
 
   @SuppressWarnings("ReferenceEquality") // equal instances may have other weights

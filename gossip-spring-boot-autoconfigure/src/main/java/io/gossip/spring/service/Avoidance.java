@@ -14,6 +14,8 @@ public enum Avoidance {
   NO_PORT,
   /** Its weight is 0. */
   NO_WEIGHT,
+  /** It gets only the requests of its lane. */
+  IN_LANE,
   /** It is the caller itself, which does not want to call itself. */
   SELF,
   /** Another registry or discovery client selects for this caller, and does not list it. */

@@ -2,6 +2,7 @@ package io.gossip.spring.service;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ public interface CallerChoice {
   /** Returns whether calls keep away from an outside instance that is UP. */
   default boolean avoids(OutsideInstance instance) {
     return false;
+  }
+
+  /** Returns the problems of the services that this application calls. */
+  default List<Problem> problems() {
+    return List.of();
   }
 
   /** Returns whether suspected instances are called like any other. */

@@ -15,7 +15,7 @@ public record GossipInstance(Member member, ServiceRecord service) {
   /**
    * Returns the instance that a member offers.
    *
-   * @return {@code null} if the member offers no service
+   * @return {@code null} if the member offers no service, or only in a lane
    */
   public static @Nullable GossipInstance of(Member member) {
     ServiceRecord service = ServiceRecord.read(member);
@@ -33,6 +33,11 @@ public record GossipInstance(Member member, ServiceRecord service) {
    */
   public boolean isRoutable() {
     return Avoidance.byAllCallers(this) == null;
+  }
+
+  /** Returns the lane whose requests alone it serves; {@code null} for a usual instance. */
+  public @Nullable String lane() {
+    return LaneState.laneOf(member);
   }
 
   /** Returns the zone in which the instance runs; empty if it is unknown. */

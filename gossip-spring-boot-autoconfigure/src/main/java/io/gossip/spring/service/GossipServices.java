@@ -177,6 +177,9 @@ public final class GossipServices {
     if (reason != Avoidance.DEPARTED && revocations().find(instance.member()).isPresent()) {
       return Avoidance.REVOKED;
     }
+    if (reason == null && instance.lane() != null) {
+      return Avoidance.IN_LANE;
+    }
     boolean isHidden = !includeSelf && instance.member().id().equals(view.get().self().id());
     return reason == null && isHidden ? Avoidance.SELF : reason;
   }

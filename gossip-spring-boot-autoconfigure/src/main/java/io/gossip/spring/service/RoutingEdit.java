@@ -23,7 +23,8 @@ final class RoutingEdit {
 
   private final @Nullable NodeId hidden;
   private final RevocationList revoked;
-  private final Map<String, Change> changes = new LinkedHashMap<>();
+  private final Map<String, Change> usual = new LinkedHashMap<>();
+  private final Map<String, Change> inLanes = new LinkedHashMap<>();
 
   /**
    * Creates an edit without changes.
@@ -56,7 +57,8 @@ final class RoutingEdit {
   }
 
   private Change changeOf(GossipInstance instance) {
-    return changes.computeIfAbsent(instance.service().serviceId(), id -> new Change());
+    return (instance.lane() == null ? usual : inLanes)
+        .computeIfAbsent(instance.service().serviceId(), id -> new Change());
   }
 
   /**
@@ -64,6 +66,16 @@ final class RoutingEdit {
    * map is unmodifiable, and unchanged lists stay the same objects.
    */
   Map<String, List<GossipInstance>> applyTo(Map<String, List<GossipInstance>> lists) {
+    return apply(usual, lists);
+  }
+
+  /** Does the same with the lists of the instances in lanes. */
+  Map<String, List<GossipInstance>> applyToLanes(Map<String, List<GossipInstance>> lists) {
+    return apply(inLanes, lists);
+  }
+
+  private static Map<String, List<GossipInstance>> apply(
+      Map<String, Change> changes, Map<String, List<GossipInstance>> lists) {
     if (changes.isEmpty()) {
       return lists;
     }

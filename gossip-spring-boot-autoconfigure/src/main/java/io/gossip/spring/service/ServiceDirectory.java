@@ -4,12 +4,12 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.revocation.RevocationList;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDirectory {
 
   static final ServiceDirectory EMPTY =
-      new ServiceDirectory(new Member[0], new GossipInstance[0], Map.of());
+      new ServiceDirectory(new Member[0], new GossipInstance[0], Map.of(), Map.of());
 
   static final Comparator<GossipInstance> BY_INSTANCE_ID =
       Comparator.comparing((GossipInstance instance) -> instance.service().instanceId())
@@ -41,11 +41,14 @@ public final class ServiceDirectory {
   private final @Nullable GossipInstance[] instances;
 
   private final Map<String, List<GossipInstance>> routable;
+  private final Map<String, List<GossipInstance>> routableInLanes;
 
   private ServiceDirectory(
       Member[] members,
       @Nullable GossipInstance[] instances,
-      Map<String, List<GossipInstance>> routable) {
+      Map<String, List<GossipInstance>> routable,
+      Map<String, List<GossipInstance>> routableInLanes) {
+    this.routableInLanes = routableInLanes;
     this.members = members;
     this.instances = instances;
     this.routable = routable;
@@ -74,7 +77,7 @@ public final class ServiceDirectory {
         is = previous.isSame(old, member) ? was : instance(member, was);
         old++;
       } else {
-        is = GossipInstance.of(member);
+        is = LaneState.instanceOf(member);
       }
       edit.replace(was, is);
       members[at] = member;
@@ -83,7 +86,11 @@ public final class ServiceDirectory {
     while (old < previous.members.length) {
       edit.replace(previous.instances[old++], null);
     }
-    return new ServiceDirectory(members, instances, edit.applyTo(previous.routable));
+    return new ServiceDirectory(
+        members,
+        instances,
+        edit.applyTo(previous.routable),
+        edit.applyToLanes(previous.routableInLanes));
   }
 
   @SuppressWarnings("ReferenceEquality") // views share the members that did not change
@@ -117,7 +124,7 @@ public final class ServiceDirectory {
         && former.member().address().equals(member.address())) {
       return former;
     }
-    return GossipInstance.of(member);
+    return LaneState.instanceOf(member);
   }
 
   /**
@@ -128,20 +135,24 @@ public final class ServiceDirectory {
     return routable.getOrDefault(serviceId, List.of());
   }
 
+  /** Returns the same for the instances of all lanes, which the other lists lack. */
+  public List<GossipInstance> instancesInLanes(String serviceId) {
+    return routableInLanes.getOrDefault(serviceId, List.of());
+  }
+
   /** Returns the names of the services that have an instance that can be called, ordered. */
   public Set<String> services() {
     return routable.keySet();
   }
 
-  /** Returns all instances with any status, ordered by the id of their member. */
+  /** Returns all instances outside lanes with any status, ordered by the id of their member. */
   public Collection<GossipInstance> all() {
-    List<GossipInstance> all = new ArrayList<>();
-    for (GossipInstance instance : instances) {
-      if (instance != null) {
-        all.add(instance);
-      }
-    }
-    return Collections.unmodifiableList(all);
+    return allWithLanes().stream().filter(each -> each.lane() == null).toList();
+  }
+
+  /** Returns the same with the instances of lanes. */
+  public Collection<GossipInstance> allWithLanes() {
+    return Arrays.stream(instances).filter(Objects::nonNull).toList();
   }
 
   /** Returns the instance that a member offers; {@code null} if it offers none. */

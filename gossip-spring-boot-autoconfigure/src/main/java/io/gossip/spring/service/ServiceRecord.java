@@ -73,7 +73,7 @@ public record ServiceRecord(
   public static final String REGISTERED_TAGS = "registered-tags";
 
   private static final String PREFIX = "service.";
-  private static final String ID = PREFIX + "id";
+  static final String ID = PREFIX + "id";
   private static final String INSTANCE = PREFIX + "instance";
   private static final String HOST = PREFIX + "host";
   private static final String PORT = PREFIX + "port";
@@ -170,11 +170,12 @@ public record ServiceRecord(
    *     member can send any state
    */
   public static @Nullable ServiceRecord read(Member member) {
-    Map<String, String> state = member.state();
     String id = serviceId(member);
-    if (id == null) {
-      return null;
-    }
+    return id == null ? null : read(member, id);
+  }
+
+  static @Nullable ServiceRecord read(Member member, String id) {
+    Map<String, String> state = member.state();
     String instance = state.getOrDefault(INSTANCE, member.id().value());
     String host = state.getOrDefault(HOST, member.address().getAddress().getHostAddress());
     String scheme = state.getOrDefault(SCHEME, "http");
@@ -225,6 +226,12 @@ public record ServiceRecord(
     return state;
   }
 
+  Map<String, String> toState(String memberHost) {
+    Map<String, String> state = toState();
+    state.remove(HOST, memberHost);
+    return state;
+  }
+
   /**
    * Returns the entries that must change in a member's state so that it offers {@code wanted}.
    * Entries that do not describe a service stay.
@@ -233,7 +240,7 @@ public record ServiceRecord(
    */
   public static Map<String, @Nullable String> changes(
       Map<String, String> state, @Nullable ServiceRecord wanted) {
-    return changes(state, wanted == null ? Map.of() : wanted.toState());
+    return difference(state, wanted == null ? Map.of() : wanted.toState());
   }
 
   /**
@@ -243,12 +250,10 @@ public record ServiceRecord(
    */
   public static Map<String, @Nullable String> changes(
       Map<String, String> state, @Nullable ServiceRecord wanted, String memberHost) {
-    Map<String, String> target = wanted == null ? new TreeMap<>() : wanted.toState();
-    target.remove(HOST, memberHost);
-    return changes(state, target);
+    return difference(state, wanted == null ? Map.of() : wanted.toState(memberHost));
   }
 
-  private static Map<String, @Nullable String> changes(
+  static Map<String, @Nullable String> difference(
       Map<String, String> state, Map<String, String> target) {
     Map<String, @Nullable String> changes = new TreeMap<>();
     target.forEach((key, value) -> {

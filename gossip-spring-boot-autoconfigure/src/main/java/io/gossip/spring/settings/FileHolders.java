@@ -5,7 +5,7 @@ import java.util.Collections;
 import org.slf4j.LoggerFactory;
 
 /** The members that store the settings in a file. Each says so in its state. */
-final class FileHolders {
+public final class FileHolders {
 
   static final String NONE =
       "no running member stores settings, so this one would be lost when the last member stops: set"
@@ -26,7 +26,8 @@ final class FileHolders {
     }
   }
 
-  static boolean areKnownTo(GossipNode node) {
+  /** Returns whether a running member, which may be this one, stores the settings. */
+  public static boolean areKnownTo(GossipNode node) {
     return node.members().members().stream().anyMatch(each -> each.state().containsKey(STATE_KEY));
   }
 }

@@ -174,17 +174,20 @@ public final class GossipSettingsEndpoint {
               asShown(outcome, value, shownTo.apply(security))),
           receipt.heldByOthers() || receipt.stored() ? WebEndpointResponse.STATUS_OK : ACCEPTED);
     } catch (SettingRefusedException e) {
-      int status =
-          switch (e.reason()) {
-            case INVALID -> WebEndpointResponse.STATUS_BAD_REQUEST;
-            case NOT_ALLOWED -> FORBIDDEN;
-            case FULL -> CONFLICT;
-            case TOO_MANY -> WebEndpointResponse.STATUS_TOO_MANY_REQUESTS;
-            case NOT_RUNNING -> WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
-          };
       return new WebEndpointResponse<>(
-          new Refusal(e.reason(), String.valueOf(e.getMessage())), status);
+          new Refusal(e.reason(), String.valueOf(e.getMessage())), statusOf(e));
     }
+  }
+
+  /** Returns the status with which an endpoint answers a refused write. */
+  public static int statusOf(SettingRefusedException refusal) {
+    return switch (refusal.reason()) {
+      case INVALID -> WebEndpointResponse.STATUS_BAD_REQUEST;
+      case NOT_ALLOWED -> FORBIDDEN;
+      case FULL -> CONFLICT;
+      case TOO_MANY -> WebEndpointResponse.STATUS_TOO_MANY_REQUESTS;
+      case NOT_RUNNING -> WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
+    };
   }
 
   /** Returns the settings for the elements of a list, which may be valid only together. */

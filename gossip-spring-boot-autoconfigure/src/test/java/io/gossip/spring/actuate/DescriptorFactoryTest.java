@@ -182,6 +182,6 @@ class DescriptorFactoryTest {
         GossipNode.builder().id("m-00000").build(),
         environment,
         ServiceDefinition.of(properties, environment, "m-00000", null),
-        new LocalServiceSettings(true, true, true));
+        new LocalServiceSettings(true, true, true, null));
   }
 }

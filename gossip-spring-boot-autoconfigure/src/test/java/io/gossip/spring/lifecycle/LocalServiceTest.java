@@ -437,7 +437,10 @@ class LocalServiceTest {
   void anApplicationWithoutANameIsWarnedOnlyIfItCanBeCalled(CapturedOutput output) {
     LocalService service =
         new LocalService(
-            node, new MockEnvironment(), definition(), new LocalServiceSettings(true, true, false));
+            node,
+            new MockEnvironment(),
+            definition(),
+            new LocalServiceSettings(true, true, false, null));
     service.announce();
     assertThat(output).doesNotContain("has no name");
 
@@ -472,7 +475,7 @@ class LocalServiceTest {
         node,
         environment,
         definition(),
-        new LocalServiceSettings(properties.register(), true, properties.autoMetadata()));
+        new LocalServiceSettings(properties.register(), true, properties.autoMetadata(), null));
   }
 
   private ServiceDefinition definition() {

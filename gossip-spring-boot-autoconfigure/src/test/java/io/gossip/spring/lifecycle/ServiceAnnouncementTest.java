@@ -67,7 +67,7 @@ class ServiceAnnouncementTest {
             environment,
             "orders-1",
             null),
-        new LocalServiceSettings(true, true, false));
+        new LocalServiceSettings(true, true, false, null));
   }
 
   private final class Announcer implements ServiceAnnouncer {

@@ -45,8 +45,9 @@ class CallTrackerTest {
           "stock",
           new Addressee.Cluster("production"),
           stock.choices.of("stock"),
-          new AttemptRules(true, null),
-          callee -> isPortClosed);
+          new AttemptRules(true, true, null),
+          callee -> isPortClosed,
+          (attributes, failure) -> {});
 
   @Test
   void aWaitingCallIsShownUntilABlockingClientIsInterrupted() {

@@ -4,6 +4,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.CallLabel;
 import io.gossip.spring.loadbalancer.calls.CallRules;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.LeastBusy;
@@ -12,6 +13,7 @@ import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.calls.Standing;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
+import io.gossip.spring.service.Shares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -153,7 +155,13 @@ final class Fleet {
     GossipServices services = new GossipServices(() -> view, true);
     choices =
         new InstanceChoices(
-            services, new ServiceInstances(services), table, null, true, service -> null);
+            services,
+            new ServiceInstances(services),
+            table,
+            null,
+            true,
+            service -> null,
+            Shares.Source.NONE);
     balancer =
         balancer(
             new GossipServiceInstanceListSupplier(
@@ -297,7 +305,8 @@ final class Fleet {
         service.begin(
             choices.of("stock").identities().callee(instance),
             new Object(),
-            server.id().equals(order.session));
+            server.id().equals(order.session),
+            CallLabel.NONE);
     Reply planned = server.replies.apply(order);
     Reply reply =
         planned.millis > (double) timeOut.toMillis()

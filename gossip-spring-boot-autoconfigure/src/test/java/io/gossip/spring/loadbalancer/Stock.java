@@ -11,6 +11,7 @@ import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Shares;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +32,8 @@ final class Stock {
     GossipServices services = new GossipServices(view, true);
     instances = new ServiceInstances(services);
     choices =
-        new InstanceChoices(services, instances, table, scores, avoidSuspects, service -> null);
+        new InstanceChoices(
+            services, instances, table, scores, avoidSuspects, service -> null, Shares.Source.NONE);
   }
 
   static ServiceInstance instance(Member member) {
@@ -44,7 +46,7 @@ final class Stock {
 
   /** Returns the ids of the instances among which a call is placed. */
   List<String> preferred() {
-    return ids(choices.of("stock").preferred(read()));
+    return ids(choices.of("stock").preferred(read(), List.of()));
   }
 
   /** Returns the ids of the instances that a balancer of the application gets. */

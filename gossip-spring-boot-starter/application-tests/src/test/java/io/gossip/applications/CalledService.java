@@ -75,6 +75,22 @@ final class CalledService {
     awaitMembers(nodes.size());
   }
 
+  /** Adds an instance that serves only a lane. */
+  StockServer addInLane(String lane) {
+    StockServer server = new StockServer(name + "-" + lane);
+    servers.add(server);
+    GossipNode node =
+        member(
+            server.id,
+            server.port,
+            "far",
+            Map.of("service.lane", lane, "service.lane-of", name, "service.id", ""));
+    nodes.add(node);
+    caller.awaitThat(() -> assertThat(node.members().members()).hasSizeGreaterThan(1));
+    node.spread().toCompletableFuture().join();
+    return server;
+  }
+
   /** Lets each member announce that it understands addressees. */
   void announceAddressees() {
     for (GossipNode node : nodes) {
@@ -115,10 +131,12 @@ final class CalledService {
     return call("POST", "apple");
   }
 
-  CompletableFuture<String> call(String method, String body) {
+  CompletableFuture<String> call(String method, String body, String... headers) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(caller().url("/relay/" + path + "/" + name)))
-            .header("Content-Type", "text/plain")
+            .headers(
+                Stream.concat(Stream.of("Content-Type", "text/plain"), Stream.of(headers))
+                    .toArray(String[]::new))
             .method(
                 method,
                 body.isEmpty()

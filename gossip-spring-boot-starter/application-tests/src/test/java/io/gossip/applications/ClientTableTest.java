@@ -120,6 +120,28 @@ class ClientTableTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"BREAK", "CRASH"})
+  void eachClientRetriesAGetWhoseConnectionBreaks(Mode mode) throws IOException {
+    for (Cell cell : column(FIRST_COLUMN, "near", "far")) {
+      cell.service.first().mode = mode;
+
+      assertThat(cell.service.call("GET", "").join()).as("%s", cell).startsWith("200");
+    }
+  }
+
+  @Test
+  void onlyAGatewayDropsTheHeaderOfALane() throws IOException {
+    for (Cell cell : column(FIRST_COLUMN, "near")) {
+      cell.service.call("GET", "", "Gossip-Lane", "ada").join();
+
+      assertThat(cell.service.first().received).hasSize(1);
+      assertThat(cell.service.first().headers.contains("gossip-lane"))
+          .as("%s", cell)
+          .isEqualTo(!cell.row.contains("gateway"));
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"apple", "''"})
   void noClientRepeatsAPostWhoseRedirectIsRefused(String body) throws IOException {
     for (Cell cell : column(FIRST_COLUMN, "near", "far")) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each way in which an instance fails, with each client of Spring Cloud and a POST. */
+/** Each way in which an instance fails, with each client of Spring Cloud. */
 @Tag("slow")
 @Tag("gate")
 @Isolated("the callers judge instances by their times")
@@ -68,6 +68,8 @@ class EveryClientTest {
     }
   }
 
+  private static final String TRUSTS_LANES = "--gossip.loadbalancer.trust-lane-header=true";
+
   private static ApplicationProcess relay;
   private static ApplicationProcess retrying;
   private static ApplicationProcess gateway;
@@ -86,8 +88,9 @@ class EveryClientTest {
     retrying =
         Relays.start(
             "relay.Relay", Relays.CLIENTS, "--spring.cloud.loadbalancer.retry.enabled=true");
-    gateway = Relays.start("fluxgateway.FluxGateway", Relays.GATEWAY, relay.asSeed());
-    mvcGateway = Relays.start("mvcgateway.MvcGateway", Relays.MVC_GATEWAY, relay.asSeed());
+    gateway = Relays.start("fluxgateway.FluxGateway", Relays.GATEWAY, relay.asSeed(), TRUSTS_LANES);
+    mvcGateway =
+        Relays.start("mvcgateway.MvcGateway", Relays.MVC_GATEWAY, relay.asSeed(), TRUSTS_LANES);
     Stream.of(relay, retrying, gateway, mvcGateway).forEach(ApplicationProcess::awaitStarted);
   }
 
@@ -176,6 +179,80 @@ class EveryClientTest {
       assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
           .as("%s: %s", service.name, result)
           .hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAK", "CRASH"})
+  void aGetWhoseConnectionBreaksGoesToAnotherInstance(Mode mode) {
+    for (CalledService service :
+        services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "far")) {
+      service.first().mode = mode;
+
+      assertThat(service.call("GET", "").join())
+          .as(service.name)
+          .isEqualTo("200 " + service.servers.get(1).id + ":");
+      assertThat(service.first().received).as(service.name).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aGetThatKillsItsServerReachesTwoAtMost() {
+    for (CalledService service :
+        services(
+            Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near", "far", "far", "far")) {
+      service.servers.forEach(server -> server.mode = Mode.CRASH);
+      String result = service.call("GET", "").join();
+
+      assertThat(service.servers.stream().filter(server -> !server.received.isEmpty()))
+          .as("%s: %s", service.name, result)
+          .hasSize(2);
+    }
+  }
+
+  @Test
+  void closedPortsDoNotCountAmongTheseTwo() {
+    for (CalledService service :
+        services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near", "near", "far")) {
+      service.servers.subList(0, 3).forEach(StockServer::closePort);
+
+      assertThat(service.call("GET", "").join()).as(service.name).startsWith("200 ");
+    }
+  }
+
+  @Test
+  void aDeleteThatAStoppingInstanceHasRedirectedIsNotCarriedOutAgain() {
+    for (CalledService service : services(Client.WITHOUT_RETRY, Source.MEMBERS, "near", "far")) {
+      service.first().mode = Mode.HOLD_AND_REDIRECT;
+      CompletableFuture<String> call = service.call("DELETE", "");
+      service.caller().awaitThat(() -> assertThat(service.first().received).hasSize(1));
+      service.nodes.get(0).put("service.status", "LEAVING");
+      service.awaitMembers(1);
+      service.first().close();
+
+      String result = call.join();
+
+      assertThat(service.servers.get(1).received).as("%s: %s", service.name, result).isEmpty();
+    }
+  }
+
+  @Test
+  void aRequestOfALaneGoesToItsInstanceAndKeepsItsHeader() {
+    for (CalledService service : services(Source.MEMBERS, "near")) {
+      StockServer ofAda = service.addInLane("ada");
+
+      service
+          .caller()
+          .awaitThat(() ->
+              assertThat(service.call("POST", "apple", "Gossip-Lane", "ada").join())
+                  .as(service.name)
+                  .isEqualTo(service.answerOf(1)));
+      assertThat(ofAda.headers).contains("gossip-lane");
+      assertThat(service.calls(4)).containsOnly(service.answerOf(0));
+      service.first().headers.clear();
+      assertThat(service.call("POST", "apple", "Gossip-Lane", "bob").join())
+          .isEqualTo(service.answerOf(0));
+      assertThat(service.first().headers).contains("gossip-lane");
     }
   }
 

@@ -3,6 +3,8 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,6 +18,9 @@ class GrpcPageTest {
 
   private static final String LOOPBACK = "--spring.grpc.server.address=" + Ports.HOST;
 
+  private static final Pom POM =
+      Pom.of(Pom.STARTER, Pom.boot("grpc-server"), Pom.boot("grpc-client"));
+
   private final Deque<ApplicationProcess> servers = new ArrayDeque<>();
 
   @AfterEach
@@ -25,12 +30,8 @@ class GrpcPageTest {
 
   @Test
   void rollingRestartFailsNoCall() throws IOException {
-    String source =
-        Files.readString(Build.MODULE.resolve("src/test/resources/grpc-application.txt"))
-            .formatted(ManualPage.read("docs/how-to/GRPC.md").firstExample("java"));
-    Pom pom = Pom.of(Pom.STARTER, Pom.boot("grpc-server"), Pom.boot("grpc-client"));
-    Application server = Application.compile("grpcserver.Echo", pom);
-    Application caller = Application.compileText("grpccaller.Shop", source, pom.classPath());
+    Application server = Application.compile("grpcserver.Echo", POM);
+    Application caller = caller();
     String seed = start(server, "--gossip.seeds=").asSeed();
     start(server, seed);
     start(server, seed);
@@ -48,6 +49,67 @@ class GrpcPageTest {
       }
       assertThat(shop.output()).doesNotContain("call failed");
     }
+  }
+
+  @Test
+  void aChannelOfSpringGrpcFollowsAShare() throws IOException {
+    Application server = Application.compile("grpcserver.Echo", POM.with(Pom.boot("webmvc")));
+    Ports ports = Ports.free();
+    int stable = Ports.next();
+    servers.add(
+        server
+            .start(
+                "inventory",
+                ports,
+                LOOPBACK,
+                "--spring.grpc.server.port=" + stable,
+                "--gossip.instance.version=1",
+                "--management.endpoints.web.exposure.include=gossiptraffic",
+                "--management.endpoint.gossiptraffic.access=unrestricted")
+            .awaitStarted());
+    ApplicationProcess first = servers.getFirst();
+    int canary = Ports.next();
+    servers.add(
+        server
+            .start(
+                "inventory",
+                first.asSeed(),
+                LOOPBACK,
+                "--spring.grpc.server.port=" + canary,
+                "--gossip.instance.version=2")
+            .awaitStarted());
+    first.awaitThat(() -> assertThat(share(first, 0)).isEqualTo(200));
+
+    try (ApplicationProcess shop =
+        caller().start("shop", first.asSeed(), "--spring.grpc.server.enabled=false")) {
+      shop.awaitLine("100 calls");
+      assertThat(shop.output())
+          .contains("answered by " + stable)
+          .doesNotContain("answered by " + canary);
+      share(first, 10);
+      shop.awaitLine("answered by " + canary);
+      assertThat(shop.output()).doesNotContain("call failed");
+    }
+  }
+
+  private static int share(ApplicationProcess member, int percent) {
+    return member
+        .send(
+            HttpRequest.newBuilder(URI.create(member.url("/actuator/gossiptraffic")))
+                .header("Content-Type", "application/json")
+                .POST(
+                    HttpRequest.BodyPublishers.ofString(
+                        "{\"service\": \"inventory\", \"version\": \"2\", \"percent\": "
+                            + percent
+                            + "}")))
+        .statusCode();
+  }
+
+  private static Application caller() throws IOException {
+    String source =
+        Files.readString(Build.MODULE.resolve("src/test/resources/grpc-application.txt"))
+            .formatted(ManualPage.read("docs/how-to/GRPC.md").firstExample("java"));
+    return Application.compileText("grpccaller.Shop", source, POM.classPath());
   }
 
   @Test

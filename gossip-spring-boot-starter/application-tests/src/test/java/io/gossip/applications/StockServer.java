@@ -38,6 +38,8 @@ final class StockServer implements AutoCloseable {
     STOP_AND_REDIRECT,
     /** Closes the connection without an answer. */
     BREAK,
+    /** Closes its port and then the connection, as a process that is killed. */
+    CRASH,
     /** Closes the connection after the first chunk of the body. */
     BREAK_BODY,
     /** Sends the client to a port that refuses connections. */
@@ -46,6 +48,8 @@ final class StockServer implements AutoCloseable {
     RELAY_REFUSAL,
     /** Answers when it is {@linkplain #release released}. */
     HOLD,
+    /** Sends the client to a path of its own when it is released. */
+    HOLD_AND_REDIRECT,
     /** Sends the headers and the first byte at once, and the rest when it is released. */
     HOLD_BODY
   }
@@ -151,7 +155,7 @@ final class StockServer implements AutoCloseable {
       String body = readBody(in);
       Mode now = mode;
       received.add(body);
-      if (now == Mode.STOP || now == Mode.STOP_AND_REDIRECT) {
+      if (now == Mode.CRASH || now == Mode.STOP || now == Mode.STOP_AND_REDIRECT) {
         closePort();
       }
       if (now == Mode.SLOW) {
@@ -167,12 +171,12 @@ final class StockServer implements AutoCloseable {
               .formatted(status(now), Integer.toString(text.length()), text);
       int atOnce =
           switch (now) {
-            case BREAK, HOLD -> 0;
+            case BREAK, CRASH, HOLD, HOLD_AND_REDIRECT -> 0;
             case HOLD_BODY -> answer.length() - text.length() + 1;
             default -> answer.length();
           };
       connection.getOutputStream().write(answer.substring(0, atOnce).getBytes(ISO_8859_1));
-      if (now == Mode.HOLD || now == Mode.HOLD_BODY) {
+      if (now == Mode.HOLD || now == Mode.HOLD_AND_REDIRECT || now == Mode.HOLD_BODY) {
         released.join();
         connection.getOutputStream().write(answer.substring(atOnce).getBytes(ISO_8859_1));
       }
@@ -184,7 +188,7 @@ final class StockServer implements AutoCloseable {
   private String status(Mode mode) {
     return switch (mode) {
       case STOP -> "503 Unavailable";
-      case STOP_AND_REDIRECT -> "303 See Other\r\nLocation: /receipt";
+      case STOP_AND_REDIRECT, HOLD_AND_REDIRECT -> "303 See Other\r\nLocation: /receipt";
       case RELAY_REFUSAL -> "421 Misdirected\r\nGossip-Refused: " + relayedMark;
       case ERROR -> "500 Error";
       case NOT_FOUND -> "404 Not Found";

@@ -32,6 +32,8 @@ enum DeliberateBreak {
       "property gossip.settings.inspect-code:",
       "property gossip.settings.refresh-scope:"),
   WHOLE_UPDATES("A handle takes or refuses its changed keys together."),
+  RETRIED_GET("A GET whose connection breaks is retried at another instance."),
+  WEIGHTS("Weights count without the configuration `weighted`."),
   FEWER_SERIES("A series of meters appears when it is first needed."),
   OLD_MEMBERS(
       "Members from before 661aeba6 are not supported.",

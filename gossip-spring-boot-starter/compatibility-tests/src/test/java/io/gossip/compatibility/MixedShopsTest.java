@@ -132,6 +132,43 @@ class MixedShopsTest {
         answer -> assertThat(answer.path("instances")).isEmpty());
   }
 
+  @Test
+  void neitherVersionListsAnInstanceInALane() {
+    try (ShopProcess ofAda =
+        ShopProcess.start(
+            "ada",
+            Version.PRESENT,
+            "--gossip.instance.lane=ada",
+            "--gossip.seeds=" + released.process().address())) {
+      for (ShopProcess each : List.of(released, present)) {
+        each.awaitAnswer(
+            "/actuator/gossip", view -> assertThat(view.toString()).contains(ofAda.id()));
+        each.awaitInstances("shop", released.id(), present.id());
+        await()
+            .untilAsserted(() ->
+                assertThat(each.eureka().send("GET /eureka/apps", Http.JSON, "").body())
+                    .contains(Integer.toString(present.web().port()))
+                    .doesNotContain(Integer.toString(ofAda.web().port())));
+      }
+    }
+  }
+
+  @Test
+  void theAnswerToAShareNamesTheMemberOfTheRelease() {
+    present.awaitInstances("shop", released.id(), present.id());
+
+    String answer =
+        present
+            .web()
+            .send(
+                "POST /actuator/gossiptraffic",
+                Http.JSON,
+                "{\"service\":\"mail\",\"version\":2,\"percent\":10,\"ahead\":true}")
+            .body();
+
+    assertThat(answer).contains("\"tooOld\":[\"" + released.id() + "\"]", "\"heldByOthers\":true");
+  }
+
   /** The release counts a member that has refreshed as one that has applied the value. */
   private static int takers(JsonNode outcome) {
     return outcome.path("applied").asInt() + outcome.path("refreshed").asInt(0);

@@ -107,7 +107,10 @@ public final class ApplicationProblems extends BackgroundLifecycle {
     boolean lacksSockets =
         node.problems().stream().anyMatch(each -> each.kind() == Problem.Kind.NO_SOCKETS);
     return reasons.problems().stream()
-        .filter(each -> !lacksSockets || each.kind() != Problem.Kind.CALLS_FAIL)
+        .filter(each ->
+            !lacksSockets
+                || (each.kind() != Problem.Kind.CALLS_FAIL
+                    && each.kind() != Problem.Kind.SERVICE_FAILS))
         .toList();
   }
 

@@ -6,6 +6,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
+import io.gossip.spring.lane.Lane;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.QuarantinedInstance;
 import io.gossip.spring.loadbalancer.damping.FlapScore;
@@ -14,6 +15,7 @@ import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.RevocationText;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -109,11 +111,9 @@ public final class CallReasons {
         || !choice.avoidedOthers().isEmpty();
   }
 
-  /**
-   * Returns the members whose calls fail or that flap, even if they are called for lack of others.
-   */
+  /** Returns the problems of called services, and the members whose calls fail or that flap. */
   List<Problem> problems() {
-    List<Problem> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>(choice.problems());
     quarantined()
         .forEach((identity, quarantine) -> {
           GossipInstance instance = services.peek().of(identity.id());
@@ -162,7 +162,7 @@ public final class CallReasons {
 
   private @Nullable GossipInstance instance(Member member) {
     GossipInstance known = services.peek().of(member.id());
-    return known != null && known.member().equals(member) ? known : GossipInstance.of(member);
+    return known != null && known.member().equals(member) ? known : LaneState.instanceOf(member);
   }
 
   private @Nullable NotCalled of(MemberReport report, List<String> unreachableZones) {
@@ -188,6 +188,11 @@ public final class CallReasons {
           case NOT_UP -> status(service.status(), StatusCause.of(member));
           case NO_PORT -> "it announces no port: it needs a web server, or gossip.instance.port";
           case NO_WEIGHT -> "its weight is 0 (gossip.instance.weight)";
+          case IN_LANE ->
+              "it gets only requests with the header "
+                  + Lane.HEADER
+                  + ": "
+                  + StatusCause.plain(String.valueOf(instance.lane()));
           case SELF -> "it is this application itself (gossip.discovery.include-self)";
           case UNLISTED ->
               "it is not among the instances that another registry, a static list or another"

@@ -36,7 +36,20 @@ public final class Call {
     }
   }
 
+  /** What may have become of the request of a call that has no answer. */
+  public enum Fate {
+    /** Nothing is known beyond its end. */
+    UNKNOWN,
+    /** An I/O error other than a time-out has ended it. */
+    DROPPED,
+    /** It was refused, but perhaps only at the client's own second try. */
+    PERHAPS_DROPPED,
+    /** It was refused by an instance that stops in good order, perhaps only after a redirect. */
+    PERHAPS_REDIRECTED
+  }
+
   final InstanceCalls instance;
+  final CallLabel label;
   final Object key;
   final long since;
 
@@ -67,6 +80,13 @@ public final class Call {
   /** Written under the lock of the service. */
   volatile boolean wasMisdirected;
 
+  /** Written under the lock of the service. */
+  volatile boolean mayHaveHadOldConnection;
+
+  /** Written under the lock of the service. */
+  volatile @Nullable FailedCall failure;
+
+  private volatile Fate fate = Fate.UNKNOWN;
   private volatile boolean hasBodyEnded;
   private volatile boolean waitsForCaller;
 
@@ -74,12 +94,14 @@ public final class Call {
       InstanceCalls instance,
       Callee callee,
       Object key,
+      CallLabel label,
       long since,
       boolean wasLastResort,
       boolean isOfSession) {
     this.instance = instance;
     this.callee = callee;
     this.key = key;
+    this.label = label;
     this.since = since;
     this.answersBefore = instance.answers;
     this.company = instance.underWay.size();
@@ -100,6 +122,26 @@ public final class Call {
   /** Returns whether another application at the address of the instance has refused it. */
   public boolean wasMisdirected() {
     return wasMisdirected;
+  }
+
+  /** Returns whether it may have broken because its connection led to a former process. */
+  public boolean mayHaveHadOldConnection() {
+    return mayHaveHadOldConnection;
+  }
+
+  /** Returns its description if it has failed; otherwise {@code null}. */
+  public @Nullable FailedCall failure() {
+    return failure;
+  }
+
+  /** Returns what may have become of its request. */
+  public Fate fate() {
+    return fate;
+  }
+
+  /** Notes what may have become of its request. */
+  public void setFate(Fate known) {
+    fate = known;
   }
 
   /** Notes whether the call waits for the body of its own request, and not for the instance. */

@@ -62,6 +62,9 @@ final class InstanceCalls {
   boolean isListed;
   boolean hasLeftList;
 
+  /** Whether it serves a lane. It then gets other requests, and is compared with nobody. */
+  boolean isInLane;
+
   /** Whether it is closed although its port is open, so that only a trial call can reopen it. */
   boolean hasLostAddress;
 
@@ -119,6 +122,7 @@ final class InstanceCalls {
 
   void began(Call call) {
     callee = call.callee();
+    isInLane = call.label.lane() != null;
     wasCalledUnlisted = !isListed;
     calledAt = call.since;
     calledAtCall = callsOfService.getAsLong();
@@ -145,6 +149,7 @@ final class InstanceCalls {
         end == End.BROKEN
             && connections.broke(
                 now, now - call.since < RESET_NANOS, call.equals(quarantine.trial));
+    call.mayHaveHadOldConnection = wasStale && now - call.since < RESET_NANOS;
     boolean isAnothers =
         wasStale
             || (end == End.CANCELLED && call.waitsForCaller())

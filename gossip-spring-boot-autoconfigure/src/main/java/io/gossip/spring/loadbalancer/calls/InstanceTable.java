@@ -43,6 +43,10 @@ final class InstanceTable {
     return instances.values();
   }
 
+  boolean hasHadCalls() {
+    return calls > 0;
+  }
+
   /** Returns the number of instances and of calls under way. */
   int size() {
     return instances.size() + underWay.size();

@@ -63,7 +63,7 @@ final class PeerComparison {
     this.times = times;
     this.limit = limit;
     for (InstanceCalls each : all) {
-      if (each.isPeer(now)) {
+      if (each.isPeer(now) && (each.isClosed() || !each.isInLane)) {
         (each.isClosed() ? closed : instances).add(each);
       }
     }

@@ -47,6 +47,8 @@ public final class ServiceCalls {
   private final Silence silence;
   private final ZoneComparison zones;
   private final Turns turns;
+  private final VersionCounts versions = new VersionCounts();
+  private final FailedCalls failures;
   private long calledAt;
   private long pauseUntil;
   private volatile long compareAt;
@@ -75,6 +77,7 @@ public final class ServiceCalls {
     times = new AnswerTimes(3 * rules.minWait().toNanos());
     zones = new ZoneComparison(rules);
     budget = new RepeatBudget(now);
+    failures = new FailedCalls(name, now);
     turns = new Turns(this, Long.hashCode(now / 1000)); // callers begin at different instances
     compareAt = now;
     pauseUntil = now;
@@ -124,7 +127,7 @@ public final class ServiceCalls {
 
   /** Records the start of a call that any instance could have taken. */
   public Call begin(Callee callee, Object key) {
-    return begin(callee, key, /* isOfSession= */ false);
+    return begin(callee, key, /* isOfSession= */ false, CallLabel.NONE);
   }
 
   /**
@@ -133,7 +136,7 @@ public final class ServiceCalls {
    * @param key an object by which {@link #find} finds the call
    * @param isOfSession whether the call asked for this instance
    */
-  public synchronized Call begin(Callee callee, Object key, boolean isOfSession) {
+  public synchronized Call begin(Callee callee, Object key, boolean isOfSession, CallLabel label) {
     long now = now();
     InstanceCalls instance = instances.use(now, callee.identity());
     Callee former = instance.callee;
@@ -147,7 +150,7 @@ public final class ServiceCalls {
             && instance.isClosed()
             && !instance.quarantine.admitsTrial(now)
             && now - instance.quarantine.since >= CALM_NANOS;
-    Call call = new Call(instance, callee, key, now, isLastResort, isOfSession);
+    Call call = new Call(instance, callee, key, label, now, isLastResort, isOfSession);
     instances.add(call);
     silence.callBegan(now, instance);
     zones.callBegan(call);
@@ -185,16 +188,17 @@ public final class ServiceCalls {
     if (rules.feedback() && (end == End.BROKEN || end == End.REFUSED)) {
       doubted.accept(call.callee());
     }
+    long took = now - call.since;
+    double shareAsSlow = took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took);
+    count(now, call, end, error, shareAsSlow < InstanceCalls.LATE_SHARE);
     if (instance.endedByAnotherCause(now, call, end)) {
       silence.callEnded(instance, End.CANCELLED);
       compareBy(pauseUntil);
       return;
     }
-    long took = now - call.since;
     Cause before = instance.quarantine.cause;
     boolean wasOverloaded = instance.isOverloaded(now);
-    instance.ended(
-        now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
+    instance.ended(now, call, end, shareAsSlow, error);
     silence.callEnded(instance, end);
     zones.callEnded(now, call, end);
     if (end == End.FAILED || end == End.BROKEN) {
@@ -250,6 +254,7 @@ public final class ServiceCalls {
     if (call.end() == null) { // a gateway's client may be quicker than its load balancer
       end(call, End.BROKEN, error);
     } else if (call.end() == End.ANSWERED) {
+      fail(now(), call, error);
       call.instance.bodyBroke(now(), call, error);
       if (rules.errors() && call.instance.failures.areEven()) {
         shiftTurns(call);
@@ -258,12 +263,42 @@ public final class ServiceCalls {
     }
   }
 
-  /** Returns whether a call that got no connection goes to another instance, and counts that. */
-  public synchronized boolean repeats(Call call) {
+  /** Records that a call has found no instance. */
+  public synchronized void foundNoInstance(CallLabel label) {
+    failures.add(
+        now(), FailedCall.of(label, null, "the service has no instance that can be called"));
+  }
+
+  /** Returns the calls to each version. */
+  public synchronized List<VersionCalls> versions() {
+    return versions.describe(now());
+  }
+
+  /** Returns the last failed calls, the newest first. */
+  public synchronized List<FailedCall> lastFailures() {
+    return failures.last();
+  }
+
+  /** Returns the last failed call while none succeeds; otherwise {@code null}. */
+  public synchronized @Nullable FailedCall outage() {
+    return failures.outage(now());
+  }
+
+  /** Returns whether the service was called within the last minute. */
+  public synchronized boolean isInUse() {
+    return instances.hasHadCalls() && now() - calledAt < IN_USE_NANOS;
+  }
+
+  /**
+   * Returns whether the budget allows the retry of a failed call, and counts it.
+   *
+   * @param needsOther whether there must be another instance that accepts connections
+   */
+  public synchronized boolean retries(Call call, boolean needsOther) {
     InstanceCalls called = call.instance;
-    return call.end() == End.REFUSED
-        && !call.wasLastResort
-        && (called.isOfOwnList()
+    return !call.wasLastResort
+        && (!needsOther
+            || called.isOfOwnList()
             || instances.all().stream()
                 .anyMatch(each -> each.isListed && !each.equals(called) && !each.isClosed()))
         && budget.spend(now());
@@ -360,6 +395,32 @@ public final class ServiceCalls {
             all.put(identity, each.quarantine.describe(now, standing, times));
           }
         });
+  }
+
+  /** A call that is given up has failed only if it has waited unusually long for its instance. */
+  private void count(long now, Call call, End end, String error, boolean isLate) {
+    long took = now - call.since;
+    versions.count(now, call.label, end.hasAnswer() ? took : -1);
+    switch (end) {
+      case ANSWERED, REJECTED -> {
+        if (call.label.lane() == null) {
+          failures.callSucceeded();
+        }
+      }
+      case FAILED, BROKEN, REFUSED -> fail(now, call, error);
+      case CANCELLED -> {
+        if (isLate && !call.waitsForCaller()) {
+          fail(now, call, InstanceCalls.GIVEN_UP + " after " + took / 1_000_000 + " ms");
+        }
+      }
+    }
+  }
+
+  private void fail(long now, Call call, String cause) {
+    FailedCall failure = FailedCall.of(call.label, call.callee(), cause);
+    call.failure = failure;
+    failures.add(now, failure);
+    versions.countFailure(now, call.label);
   }
 
   /** The calls of a session take no turns, and a trial must not be held up. */

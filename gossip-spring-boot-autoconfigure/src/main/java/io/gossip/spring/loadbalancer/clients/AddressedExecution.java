@@ -2,8 +2,10 @@ package io.gossip.spring.loadbalancer.clients;
 
 import io.gossip.spring.addressee.Addressee;
 import java.io.IOException;
+import java.net.SocketException;
 import org.springframework.cloud.client.loadbalancer.ServiceRequestWrapper;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpResponse;
@@ -24,7 +26,7 @@ record AddressedExecution(ClientHttpRequestExecution next, Attempts attempts)
     if (attempt == null
         || addressee == null
         || !(request instanceof ServiceRequestWrapper || attempt.goesTo(request.getURI()))) {
-      return next.execute(request, body);
+      return send(request, body);
     }
     HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
     headers.set(Addressee.HEADER, addressee.text());
@@ -35,10 +37,27 @@ record AddressedExecution(ClientHttpRequestExecution next, Attempts attempts)
             return headers;
           }
         };
-    ClientHttpResponse response = next.execute(addressed, body);
+    ClientHttpResponse response = send(addressed, body);
     if (isMisdirected(response)) {
       String mark = response.getHeaders().getFirst(Addressee.REFUSED);
       attempt.checkRefusal(mark, request.getMethod().name(), request.getURI());
+    }
+    return response;
+  }
+
+  /** {@code HttpURLConnection} waits for the answer to an upload only when it is asked for it. */
+  private ClientHttpResponse send(HttpRequest request, byte[] body) throws IOException {
+    ClientHttpResponse response = next.execute(request, body);
+    if (HttpMethod.PUT.equals(request.getMethod())
+        || HttpMethod.DELETE.equals(request.getMethod())) {
+      try {
+        response.getStatusCode();
+      } catch (SocketException e) {
+        response.close();
+        throw e;
+      } catch (IOException e) {
+        return response; // the application gets this failure when it asks for the status
+      }
     }
     return response;
   }

@@ -1,7 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
 import io.gossip.membership.Identity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +14,8 @@ public abstract class Attempts {
 
   static final String ATTRIBUTE = Attempts.class.getName();
 
-  static final int MAX_REPEATS = 4;
-
-  private final List<Identity> refused = new ArrayList<>(0);
+  private @Nullable RetryPolicy policy;
+  private volatile NextAttempt next = NextAttempt.FIRST;
   private @Nullable Attempt last;
   private List<Identity> beforeLast = List.of();
   private int count;
@@ -74,19 +72,20 @@ public abstract class Attempts {
     return last != null && last.call().wasMisdirected();
   }
 
+  final NextAttempt next() {
+    return next;
+  }
+
   /**
-   * Returns whether the call is repeated after a failure. It is not if the application's own
-   * retries have made further attempts, because one of these may have been received.
+   * Returns whether the call is retried after a failure. It is not if the application's own retries
+   * have made further attempts, because one of these may have been received.
    */
-  final synchronized boolean repeats() {
-    if (last == null || !last.rules().repeatsUnsent() || count != refused.size() + 1) {
+  final synchronized boolean retries(String method, Sent sent) {
+    policy = policy == null ? new RetryPolicy() : policy;
+    if (last == null || count != policy.granted() + 1 || !policy.grants(last, method, sent)) {
       return false;
     }
-    Identity instance = last.call().callee().identity();
-    if (refused.size() >= MAX_REPEATS || refused.contains(instance)) {
-      return false;
-    }
-    refused.add(instance);
-    return last.service().repeats(last.call());
+    next = policy.next();
+    return true;
   }
 }

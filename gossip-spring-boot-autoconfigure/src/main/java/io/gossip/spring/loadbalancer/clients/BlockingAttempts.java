@@ -14,7 +14,7 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
     T send() throws E;
   }
 
-  /** What a {@link WatchedRequestFactory} has seen of an attempt that is not idempotent. */
+  /** What a {@link WatchedRequestFactory} has seen of an attempt that is not safe. */
   enum Delivery {
     UNSEEN,
     UNSENT,
@@ -45,21 +45,21 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
    * Sends a call until it reaches its instance, or no repeat is allowed.
    *
    * @param sender goes through the load balancer
-   * @param canBeSentAgain returns whether the request is idempotent, or proved to be unsent
+   * @param isUnsent returns whether the request is proved to be unsent
    */
-  <T extends Closeable> T send(Sender<T, IOException> sender, BooleanSupplier canBeSentAgain)
-      throws IOException {
+  <T extends Closeable> T send(
+      String method, Sender<T, IOException> sender, BooleanSupplier isUnsent) throws IOException {
     while (true) {
       T answer;
       try {
         answer = sender.send();
       } catch (IOException | RuntimeException e) {
-        if (canBeSentAgain.getAsBoolean() && repeats()) {
+        if (retries(method, isUnsent.getAsBoolean() ? Sent.NEVER : Sent.PERHAPS)) {
           continue;
         }
         throw e;
       }
-      if (!wasMisdirected() || !repeats()) {
+      if (!wasMisdirected() || !retries(method, Sent.NEVER)) {
         return answer;
       }
       answer.close();

@@ -4,6 +4,7 @@ import feign.Client;
 import feign.Request;
 import feign.Response;
 import io.gossip.spring.addressee.Addressee;
+import io.gossip.spring.lane.Lane;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -61,15 +62,14 @@ final class FeignSender implements MethodInterceptor {
 
   @Override
   public Object invoke(MethodInvocation execute) throws IOException {
-    Request request = (Request) execute.getArguments()[0];
+    Request request = inLane((Request) execute.getArguments()[0]);
     Request.Options options = (Request.Options) execute.getArguments()[1];
     try (BlockingAttempts attempts = BlockingAttempts.open()) {
       Response response =
           attempts.send(
+              request.httpMethod().name(),
               () -> balancing.execute(request, options),
-              () ->
-                  Requests.isIdempotent(request.httpMethod().name())
-                      || makesOneRequest(request, options));
+              () -> makesOneRequest(request, options));
       return WatchedFeignBody.addTo(response, attempts.last());
     }
   }
@@ -122,7 +122,8 @@ final class FeignSender implements MethodInterceptor {
       return send(request, options, attempts);
     }
     URI url = URI.create(request.url());
-    Response response = send(withHeader(request, attempt.headerFor(url)), options, attempts);
+    Response response =
+        send(withHeader(request, Addressee.HEADER, attempt.headerFor(url)), options, attempts);
     if (response.status() == Addressee.STATUS) {
       for (String mark : response.headers().getOrDefault(Addressee.REFUSED, List.of())) {
         attempt.checkRefusal(mark, request.httpMethod().name(), url);
@@ -131,13 +132,21 @@ final class FeignSender implements MethodInterceptor {
     return response;
   }
 
-  private static Request withHeader(Request request, @Nullable String addressee) {
-    if (addressee == null) {
+  private static Request inLane(Request request) {
+    String lane = Lane.current();
+    return lane == null
+            || request.headers().keySet().stream().anyMatch(Lane.HEADER::equalsIgnoreCase)
+        ? request
+        : withHeader(request, Lane.HEADER, lane);
+  }
+
+  private static Request withHeader(Request request, String name, @Nullable String value) {
+    if (value == null) {
       return request;
     }
     Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.putAll(request.headers());
-    headers.put(Addressee.HEADER, List.of(addressee));
+    headers.put(name, List.of(value));
     return Request.create(
         request.httpMethod(),
         request.url(),

@@ -47,6 +47,8 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     ServerWebExchange watched = exchange.mutate().request(request).build();
     Mono<Void> call =
         Mono.defer(() -> {
+          // The answer to an earlier attempt must not count as that to this one.
+          exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
           if (attempts.last() != null) {
             ServerWebExchangeUtils.removeAlreadyRouted(exchange);
             exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
@@ -57,7 +59,10 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
               .then(Mono.defer(() -> repeatIfRefused(exchange, request, attempts)));
         });
     return attempts
-        .send(call, failure -> !request.wasRead && !exchange.getResponse().isCommitted())
+        .send(
+            request.getMethod().name(),
+            call,
+            () -> exchange.getResponse().isCommitted() ? Sent.FOR_GOOD : request.sent())
         .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));
   }
 
@@ -66,7 +71,7 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     if (attempts.wasMisdirected()
         && request.wasEmpty
         && !exchange.getResponse().isCommitted()
-        && attempts.repeats()) {
+        && attempts.retries(request.getMethod().name(), Sent.NEVER)) {
       ServerWebExchangeUtils.reset(exchange);
       exchange.getResponse().setStatusCode(null);
       return Mono.error(ReactiveAttempts.grantedAfterRefusal());
@@ -83,6 +88,13 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     BrowserRequest(ServerHttpRequest request, Attempts attempts) {
       super(request);
       this.attempts = attempts;
+    }
+
+    Sent sent() {
+      if (!wasRead) {
+        return Sent.NEVER;
+      }
+      return wasEmpty ? Sent.PERHAPS : Sent.FOR_GOOD;
     }
 
     @Override

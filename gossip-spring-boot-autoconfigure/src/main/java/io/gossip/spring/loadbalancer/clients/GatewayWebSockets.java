@@ -54,7 +54,7 @@ public final class GatewayWebSockets implements GlobalFilter, Ordered {
             attempt.service().end(attempt.call(), Call.End.REFUSED, REFUSED);
           }
           // The last attempt goes on in any case: a proxy may reach the instance.
-          return isRefused && attempts.repeats()
+          return isRefused && attempts.retries(exchange.getRequest().getMethod().name(), Sent.NEVER)
               ? Mono.error(new ReactiveAttempts.GrantedRepeat(REFUSED))
               : sending;
         });

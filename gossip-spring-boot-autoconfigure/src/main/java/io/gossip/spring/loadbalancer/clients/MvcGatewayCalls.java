@@ -51,12 +51,13 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
     try (BlockingAttempts attempts = BlockingAttempts.open()) {
       attempts.began(routed.attempt());
       RepeatableRequest request = new RepeatableRequest(routedRequest, attempts);
+      String method = request.getMethod().name();
       while (true) {
         try {
           ServerResponse response = exchange.exchange(request);
           if (isRefusal(response, request, attempts)
               && !request.wasRead()
-              && attempts.repeats()
+              && attempts.retries(method, Sent.NEVER)
               && chooseAgain(request, routed)) {
             discardAnswer(request.getServerRequest());
             continue;
@@ -64,16 +65,16 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
           watchBody(request.getServerRequest(), attempts.last());
           return response;
         } catch (RuntimeException e) {
-          if (e.getCause() instanceof InstanceLostException lost) {
-            throw new ResponseStatusException(HttpStatus.BAD_GATEWAY, lost.getMessage(), lost);
-          }
+
           routed
               .tracker()
               .onComplete(
                   new CompletionContext<>(
                       CompletionContext.Status.FAILED, e, routed.request(), new EmptyResponse()));
-          if (!request.canBeSentAgain() || !attempts.repeats() || !chooseAgain(request, routed)) {
-            throw e;
+          if (!attempts.retries(method, request.sent()) || !chooseAgain(request, routed)) {
+            throw e.getCause() instanceof InstanceLostException lost
+                ? new ResponseStatusException(HttpStatus.BAD_GATEWAY, lost.getMessage(), lost)
+                : e;
           }
         }
       }
@@ -114,7 +115,7 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
     InputStream body = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR);
     if (attempt != null && attempt.watchesBody() && body != null) {
       MvcUtils.putAttribute(
-          request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR, new WatchedStream(body, attempt));
+          request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR, WatchedStream.of(body, attempt));
     }
   }
 }

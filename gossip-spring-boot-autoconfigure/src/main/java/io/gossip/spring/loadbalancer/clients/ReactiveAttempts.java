@@ -3,13 +3,13 @@ package io.gossip.spring.loadbalancer.clients;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import java.net.ConnectException;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /** The attempts of one subscription to a call. */
 final class ReactiveAttempts extends Attempts {
 
-  /** Ends an attempt for which {@link #repeats} has returned true already. */
+  /** Ends an attempt for which {@link #retries} has returned true already. */
   static final class GrantedRepeat extends ConnectException {
     private static final long serialVersionUID = 1;
 
@@ -28,10 +28,10 @@ final class ReactiveAttempts extends Attempts {
    * Sends a call until it gets a connection, or no repeat is allowed.
    *
    * @param call goes through the load balancer at each subscription
-   * @param canBeSentAgain returns whether the request can be sent again after this failure
+   * @param sent returns what has become of the request of a failed attempt
    */
-  <T> Mono<T> send(Mono<T> call, Predicate<Throwable> canBeSentAgain) {
-    return repeated(call, canBeSentAgain).doFinally(signal -> close());
+  <T> Mono<T> send(String method, Mono<T> call, Supplier<Sent> sent) {
+    return retried(method, call, sent).doFinally(signal -> close());
   }
 
   /**
@@ -49,10 +49,10 @@ final class ReactiveAttempts extends Attempts {
     });
   }
 
-  private <T> Mono<T> repeated(Mono<T> call, Predicate<Throwable> canBeSentAgain) {
+  private <T> Mono<T> retried(String method, Mono<T> call, Supplier<Sent> sent) {
     return call.onErrorResume(failure ->
-        failure instanceof GrantedRepeat || (canBeSentAgain.test(failure) && repeats())
-            ? repeated(call, canBeSentAgain)
+        failure instanceof GrantedRepeat || retries(method, sent.get())
+            ? retried(method, call, sent)
             : Mono.error(failure));
   }
 

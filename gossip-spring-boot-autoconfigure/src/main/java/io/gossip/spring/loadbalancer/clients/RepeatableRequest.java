@@ -51,14 +51,17 @@ final class RepeatableRequest implements ProxyExchange.Request {
                         : AopUtils.invokeJoinpointUsingReflection(original, method, arguments));
   }
 
-  /** Returns whether nothing of the body is lost, and a POST has a body to prove it unsent. */
-  boolean canBeSentAgain() {
+  /** Only a request with a body can be proved to be unsent. */
+  Sent sent() {
+    if (wasRead) {
+      return Sent.FOR_GOOD;
+    }
     try {
-      return !wasRead
-          && (Requests.isIdempotent(getMethod().name())
-              || !request.getServerRequest().servletRequest().getInputStream().isFinished());
+      return request.getServerRequest().servletRequest().getInputStream().isFinished()
+          ? Sent.PERHAPS
+          : Sent.NEVER;
     } catch (IOException | IllegalStateException e) { // a filter has taken the body as text
-      return false;
+      return Requests.isSafe(getMethod().name()) ? Sent.PERHAPS : Sent.FOR_GOOD;
     }
   }
 

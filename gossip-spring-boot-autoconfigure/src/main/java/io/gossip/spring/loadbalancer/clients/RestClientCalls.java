@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import io.gossip.spring.lane.Lane;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.clients.BlockingAttempts.Delivery;
 import io.gossip.spring.support.beans.Declarations;
@@ -74,9 +75,14 @@ public final class RestClientCalls extends SpringCloudProxies {
   static ClientHttpRequestInterceptor watched(ClientHttpRequestInterceptor balancing) {
     return (request, body, execution) -> {
       try (BlockingAttempts attempts = BlockingAttempts.open()) {
+        String lane = Lane.current();
+        if (lane != null && !request.getHeaders().containsHeader(Lane.HEADER)) {
+          request.getHeaders().set(Lane.HEADER, lane);
+        }
         HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
         ClientHttpResponse response =
             attempts.send(
+                request.getMethod().name(),
                 () -> {
                   if (attempts.last() != null && !headers.equals(request.getHeaders())) {
                     request.getHeaders().clear(); // later interceptors add theirs again
@@ -85,9 +91,7 @@ public final class RestClientCalls extends SpringCloudProxies {
                   return balancing.intercept(
                       request, body, new AddressedExecution(execution, attempts));
                 },
-                () ->
-                    Requests.isIdempotent(request.getMethod().name())
-                        || isUnsent(attempts, request));
+                () -> isUnsent(attempts, request));
         return WatchedResponse.of(response, attempts.last());
       }
     };
@@ -96,6 +100,7 @@ public final class RestClientCalls extends SpringCloudProxies {
   private static boolean isUnsent(BlockingAttempts attempts, HttpRequest request) {
     Attempt last = attempts.last();
     if (attempts.delivery() == Delivery.UNSEEN
+        && !Requests.isIdempotent(request.getMethod().name())
         && last != null
         && last.rules().repeatsUnsent()
         && last.call().end() == Call.End.REFUSED

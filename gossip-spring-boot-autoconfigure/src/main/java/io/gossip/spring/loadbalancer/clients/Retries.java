@@ -28,16 +28,24 @@ public final class Retries {
     }
   }
 
-  /** Returns the instances of the attempts before this one, the latest last. */
-  public static List<Identity> formerInstances(
+  /** Returns what the attempts before this one ask of it, whoever has made them. */
+  public static NextAttempt next(
       @Nullable Request<?> request, Function<ServiceInstance, Identity> identity) {
     Map<String, Object> attributes = Requests.attributes(request);
-    ServiceInstance previous = previousInstance(request);
-    if (previous == null) {
-      return inGateway(attributes);
-    }
     Attempts attempts = Attempts.of(attributes);
-    return with(attempts == null ? List.of() : attempts.beforeLast(), identity.apply(previous));
+    NextAttempt own = attempts == null ? NextAttempt.FIRST : attempts.next();
+    ServiceInstance previous = previousInstance(request);
+    List<Identity> failed =
+        previous == null
+            ? inGateway(attributes)
+            : with(attempts == null ? List.of() : attempts.beforeLast(), identity.apply(previous));
+    if (failed.isEmpty()) {
+      return own;
+    }
+    for (Identity each : own.failed()) {
+      failed = with(failed, each);
+    }
+    return new NextAttempt(failed, own.again(), own.isLast());
   }
 
   /** Returns the instance that Spring Cloud's retry names; {@code null} if it names none. */

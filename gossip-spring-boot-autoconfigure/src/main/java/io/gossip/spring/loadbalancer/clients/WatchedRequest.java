@@ -85,7 +85,7 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
 
   @Override
   public void setBody(Body content) {
-    body = isIdempotent() ? null : new WatchedBody(content);
+    body = isSafe() ? null : new WatchedBody(content);
     ((StreamingHttpOutputMessage) request).setBody(body == null ? content : body);
   }
 
@@ -103,7 +103,7 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
       isUnsent = body != null && body.precedes(e) && !wereHeadersRead;
       throw e;
     } finally {
-      if (!isIdempotent()) {
+      if (!isSafe()) {
         attempts.noteRequest(isUnsent);
       }
     }
@@ -155,7 +155,7 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
     }
   }
 
-  private boolean isIdempotent() {
-    return Requests.isIdempotent(getMethod().name());
+  private boolean isSafe() {
+    return Requests.isSafe(getMethod().name());
   }
 }

@@ -52,7 +52,7 @@ final class WatchedRequestFactory extends AbstractClientHttpRequestFactoryWrappe
       boolean sendsHeadersFirst = factory instanceof ReactorClientHttpRequestFactory;
       return new WatchedRequest(request, attempts, canBeEnded ? attempt : null, sendsHeadersFirst);
     }
-    if (!Requests.isIdempotent(method.name())) {
+    if (!Requests.isSafe(method.name())) {
       attempts.noteRequest(/* isUnsent= */ false);
     }
     return request;

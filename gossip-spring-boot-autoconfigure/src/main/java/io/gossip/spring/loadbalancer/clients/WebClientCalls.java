@@ -2,6 +2,7 @@ package io.gossip.spring.loadbalancer.clients;
 
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.diagnostics.InstanceLostException;
+import io.gossip.spring.lane.Lane;
 import io.gossip.spring.support.beans.Declarations;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.springframework.web.reactive.function.client.ExchangeFunction;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * Repeats and ends the calls of {@code WebClient}, and reports those that are cancelled. A filter
@@ -55,14 +57,26 @@ public final class WebClientCalls extends SpringCloudProxies {
     return (request, next) ->
         request.attributes().containsKey(Attempts.ATTRIBUTE)
             ? balancing.filter(request, next) // the deferring filter watches it already
-            : Mono.defer(() -> send(balancing, request, next));
+            : Mono.deferContextual(context -> send(balancing, request, next, context));
   }
 
   private static Mono<ClientResponse> send(
-      ExchangeFilterFunction balancing, ClientRequest request, ExchangeFunction next) {
+      ExchangeFilterFunction balancing,
+      ClientRequest request,
+      ExchangeFunction next,
+      ContextView caller) {
     ReactiveAttempts attempts = new ReactiveAttempts();
-    ClientRequest marked =
-        ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
+    ClientRequest.Builder marking =
+        ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts);
+    String lane = caller.getOrDefault(Lane.KEY, Lane.current());
+    if (lane != null && !request.headers().containsHeader(Lane.HEADER)) {
+      marking.header(Lane.HEADER, lane);
+    }
+    caller
+        .getOrEmpty(Requests.OBSERVATION)
+        .ifPresent(span -> marking.attribute(Requests.OBSERVATION, span));
+    ClientRequest marked = marking.build();
+    String method = request.method().name();
     WebClientRequest written = new WebClientRequest(request, attempts);
     ExchangeFunction ending =
         sent ->
@@ -72,15 +86,18 @@ public final class WebClientCalls extends SpringCloudProxies {
                 lost -> failure(sent, lost));
     return attempts
         .send(
+            method,
             Mono.defer(() -> balancing.filter(marked, ending))
                 .flatMap(response ->
-                    attempts.wasMisdirected() && written.isValue() && attempts.repeats()
+                    attempts.wasMisdirected()
+                            && written.isValue()
+                            && attempts.retries(method, Sent.NEVER)
                         ? response
                             .releaseBody()
                             .onErrorComplete()
                             .then(Mono.error(ReactiveAttempts::grantedAfterRefusal))
                         : Mono.just(response)),
-            failure -> written.canBeSentAgain())
+            written::sent)
         .onErrorMap(NoRetry.class, hidden -> hidden.failure)
         .map(response -> watchBody(response, attempts.last()));
   }

@@ -34,7 +34,7 @@ final class WebClientRequest {
 
   private final ClientRequest original;
   private final Attempts attempts;
-  private final boolean isIdempotent;
+  private final boolean isSafe;
   private final boolean isValue;
   private boolean wasSeen;
 
@@ -50,18 +50,18 @@ final class WebClientRequest {
   WebClientRequest(ClientRequest request, Attempts attempts) {
     original = request;
     this.attempts = attempts;
-    isIdempotent = Requests.isIdempotent(request.method().name());
+    isSafe = Requests.isSafe(request.method().name());
     isValue = VALUES.contains(request.body().getClass());
   }
 
   /** Returns what the connector gets in place of this request. */
   synchronized ClientRequest watch(ClientRequest request) {
-    if (isIdempotent && isValue) {
+    if (isSafe && isValue) {
       return request;
     }
     Attempt attempt = attempts.last();
     if (attempt == null || !attempt.goesTo(request.url())) { // a filter has sent it elsewhere
-      wasRead |= !Requests.isIdempotent(request.method().name());
+      wasRead |= !Requests.isSafe(request.method().name());
       return request;
     }
     BodyInserter<?, ? super ClientHttpRequest> body = request.body();
@@ -77,10 +77,12 @@ final class WebClientRequest {
     return isValue;
   }
 
-  /** Returns whether the body is still whole, and a POST is proved to be unsent. */
-  synchronized boolean canBeSentAgain() {
+  synchronized Sent sent() {
     boolean isUnsent = wasSeen && !wasRead && writes <= bodiesHandedOver;
-    return isValue ? isIdempotent || isUnsent : isUnsent && writes == 0 && !wasReplaced;
+    if (isValue) {
+      return isUnsent ? Sent.NEVER : Sent.PERHAPS;
+    }
+    return isUnsent && writes == 0 && !wasReplaced ? Sent.NEVER : Sent.FOR_GOOD;
   }
 
   private Mono<Void> insert(

@@ -11,7 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
-/** Checks the addressee of each call of a gRPC server. */
+/** Reads the addressee and the lane of each call of a gRPC server. */
 public final class GrpcReceiver implements ServerInterceptor {
 
   private static final Metadata.Key<String> REFUSED =
@@ -34,14 +34,14 @@ public final class GrpcReceiver implements ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String header = headers.get(ChannelAddressees.HEADER);
     if (header == null) {
-      return next.startCall(call, headers);
+      return GrpcLanes.serve(call, headers, next, check.lanes());
     }
     headers.discardAll(ChannelAddressees.HEADER);
     Addressee addressee = new Addressee(header);
     if (!check.refuses(
         addressee,
         () -> WebAddress.ofSocket(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)))) {
-      return next.startCall(call, headers);
+      return GrpcLanes.serve(call, headers, next, check.lanes());
     }
     Metadata trailers = new Metadata();
     trailers.put(

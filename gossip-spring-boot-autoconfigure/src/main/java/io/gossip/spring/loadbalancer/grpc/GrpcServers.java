@@ -7,19 +7,23 @@ import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.Shares;
 import io.gossip.spring.service.Suspects;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The gRPC servers of each service. It watches the view from the first channel on. Thread-safe. */
@@ -32,17 +36,16 @@ public final class GrpcServers {
    * @param endSoon whether the addresses end soon although no listener is told
    */
   record Found(
-      Set<InetSocketAddress> addresses,
-      Map<InetSocketAddress, Addressee> addressees,
-      boolean endSoon) {}
+      ServerGroups groups, Map<InetSocketAddress, Addressee> addressees, boolean endSoon) {}
 
   private final SingletonSupplier<GossipServices> services;
   private final SingletonSupplier<LastOutsideInstances> registered;
   private final SingletonSupplier<Addressee.Cluster> cluster;
+  private final SingletonSupplier<Shares.Source> shares;
   private final boolean avoidsSuspects;
   private final Function<Runnable, AutoCloseable> watcher;
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
-  private @Nullable AutoCloseable watch;
+  private final List<AutoCloseable> watches = new ArrayList<>();
 
   /**
    * Creates the servers of these services.
@@ -52,11 +55,13 @@ public final class GrpcServers {
    */
   public GrpcServers(
       Supplier<GossipServices> services,
+      Supplier<Shares.Source> shares,
       Supplier<String> clusterName,
       boolean avoidsSuspects,
       InstantSource clock,
       Function<Runnable, AutoCloseable> watcher) {
     this.services = SingletonSupplier.of(services);
+    this.shares = SingletonSupplier.of(shares);
     this.cluster = SingletonSupplier.of(() -> new Addressee.Cluster(clusterName.get()));
     this.registered =
         SingletonSupplier.of(() -> new LastOutsideInstances(this.services.obtain(), clock));
@@ -66,9 +71,11 @@ public final class GrpcServers {
 
   CompletionStage<Void> whenKnown() {
     GossipServices known = services.obtain();
+    Shares.Source source = shares.obtain();
     synchronized (this) {
-      if (watch == null) {
-        watch = watcher.apply(this::changed);
+      if (watches.isEmpty()) {
+        watches.add(watcher.apply(this::changed));
+        watches.add(source.watch(this::changed));
       }
     }
     return known.whenClusterIsKnown();
@@ -79,21 +86,40 @@ public final class GrpcServers {
     List<GossipInstance> all = services.obtain().peek().instances(service);
     List<GossipInstance> members = avoidsSuspects ? Suspects.avoid(all) : all;
     List<OutsideInstance> outside = registered.obtain().of(service, !all.isEmpty());
-    Set<InetSocketAddress> addresses = new HashSet<>();
+    Shares sharesNow = shares.obtain().of(service.toLowerCase(Locale.ROOT));
+    Map<String, Set<InetSocketAddress>> versions = new TreeMap<>();
+    Map<String, Set<InetSocketAddress>> lanes = new TreeMap<>();
     Map<InetSocketAddress, Addressee> addressees = new HashMap<>();
-    for (GossipInstance each : members) {
+    List<GossipInstance> inLanes = services.obtain().peek().instancesInLanes(service);
+    for (GossipInstance each : Stream.concat(members.stream(), inLanes.stream()).toList()) {
       ServiceRecord offer = each.service();
       InetSocketAddress address = address(offer);
-      addresses.add(address);
+      String lane = each.lane();
+      add(
+          lane == null ? versions : lanes,
+          lane == null ? sharesNow.groupOf(offer.version()) : lane,
+          address);
       Server server = offer.ports().containsKey("grpc") ? Server.GRPC : Server.WEB;
       if (server.isAt(each.member())) {
         addressees.put(
             address, cluster.obtain().of(offer.serviceId(), offer.uriHost(), address.getPort()));
       }
     }
-    outside.forEach(each -> addresses.add(address(each.service())));
+    for (OutsideInstance each : outside) {
+      add(
+          versions,
+          sharesNow.groupOf(each.service().metadata().get("version")),
+          address(each.service()));
+    }
     return new Found(
-        addresses, addressees, !outside.equals(services.obtain().outside().instances(service)));
+        new ServerGroups(sharesNow, versions, lanes),
+        addressees,
+        !outside.equals(services.obtain().outside().instances(service)));
+  }
+
+  private static void add(
+      Map<String, Set<InetSocketAddress>> groups, String name, InetSocketAddress address) {
+    groups.computeIfAbsent(name, any -> new HashSet<>()).add(address);
   }
 
   private void changed() {
@@ -116,8 +142,8 @@ public final class GrpcServers {
   }
 
   synchronized void close() throws Exception {
-    if (watch != null) {
-      watch.close();
+    for (AutoCloseable each : watches) {
+      each.close();
     }
   }
 }

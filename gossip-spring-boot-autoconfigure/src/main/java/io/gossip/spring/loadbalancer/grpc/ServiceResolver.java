@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.grpc;
 
+import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -7,8 +8,6 @@ import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
 import io.grpc.SynchronizationContext.ScheduledHandle;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +32,7 @@ final class ServiceResolver extends NameResolver {
 
   // These are used only in the channel's synchronization context.
   private @Nullable Listener2 listener;
-  private Set<InetSocketAddress> given = Set.of();
+  private ServerGroups given = ServerGroups.NONE;
   private @Nullable ScheduledHandle nextReading;
   private boolean isReading;
   private boolean readsAgain;
@@ -83,13 +82,13 @@ final class ServiceResolver extends NameResolver {
     if (to == null) {
       return;
     }
-    Set<InetSocketAddress> now = found == null ? Set.of() : found.addresses();
+    ServerGroups now = found == null ? ServerGroups.NONE : found.groups();
     addressees.set(found == null ? Map.of() : found.addressees());
     if (!now.equals(given)) {
       given = now;
       to.onResult(result(now));
     }
-    if (now.isEmpty()) {
+    if (now.versions().isEmpty()) {
       to.onError(
           Status.UNAVAILABLE
               .withCause(failure)
@@ -111,16 +110,19 @@ final class ServiceResolver extends NameResolver {
    * gRPC ignores an empty list, and would go on calling the last server even if that is revoked. So
    * an address that nothing can connect to stands for none.
    */
-  private ResolutionResult result(Set<InetSocketAddress> addresses) {
-    List<EquivalentAddressGroup> groups = new ArrayList<>();
-    addresses.forEach(each -> groups.add(new EquivalentAddressGroup(each)));
+  private ResolutionResult result(ServerGroups found) {
+    List<EquivalentAddressGroup> groups =
+        ServerGroups.shuffled(found.versions().values().stream().flatMap(Set::stream));
     if (groups.isEmpty()) {
       groups.add(
           new EquivalentAddressGroup(
               InetSocketAddress.createUnresolved("no instance of " + service, 0)));
     }
-    Collections.shuffle(groups); // with pick_first, not all callers take the same server
-    return ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(groups)).build();
+
+    return ResolutionResult.newBuilder()
+        .setAddressesOrError(StatusOr.fromValue(groups))
+        .setAttributes(Attributes.newBuilder().set(ServerGroups.KEY, found).build())
+        .build();
   }
 
   @Override

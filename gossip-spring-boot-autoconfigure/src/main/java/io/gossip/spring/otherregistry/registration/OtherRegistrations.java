@@ -1,6 +1,7 @@
 package io.gossip.spring.otherregistry.registration;
 
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.registry.GossipRegistration;
 import io.gossip.spring.registry.RegistrationFollower;
@@ -47,6 +48,7 @@ public final class OtherRegistrations
   private final EurekaStatus eurekaStatus;
   private final RunnerWait runnerWait;
   private final SharedOverride override;
+  private final @Nullable String lane;
   private final List<Registered> registered = new CopyOnWriteArrayList<>();
 
   /** The entries to restore, by their registrar. */
@@ -68,6 +70,7 @@ public final class OtherRegistrations
     this.inheritance = inheritance;
     this.eurekaStatus = eurekaStatus;
     this.runnerWait = runnerWait;
+    this.lane = service.lane();
     this.override = new SharedOverride(service, this::askForStatus);
   }
 
@@ -100,7 +103,14 @@ public final class OtherRegistrations
     if (event instanceof InstancePreRegisteredEvent before) {
       if (!(before.getRegistration() instanceof GossipRegistration)) {
         registered.removeIf(each -> each.registrar.equals(registrar));
-        registered.add(new Registered(before.getRegistration(), registrar));
+        Registered next = new Registered(before.getRegistration(), registrar);
+        if (lane != null && !entries(next).isEmpty()) {
+          throw new InvalidGossipPropertyException(
+              "gossip.instance.lane",
+              lane,
+              "must not be set at an instance that registers in another registry, whose callers know no lanes (switch that off, as with spring.cloud.service-registry.auto-registration.enabled=false)");
+        }
+        registered.add(next);
       }
     } else if (isAnnounced) {
       registered.stream().filter(each -> each.registrar.equals(registrar)).forEach(this::renewed);

@@ -159,6 +159,7 @@ public final class RegistrySettings implements InstanceDefaults, InitializingBea
         own.region(),
         own.weight(),
         own.version(),
+        own.lane(),
         own.metadata(),
         own.autoMetadata(),
         own.initialStatus());

@@ -66,6 +66,7 @@ class DashboardSharedTest {
                 "<b>1</b>",
                 null,
                 true,
+                null,
                 "http://10.0.0.9:80",
                 "DOWN",
                 "set by ops",

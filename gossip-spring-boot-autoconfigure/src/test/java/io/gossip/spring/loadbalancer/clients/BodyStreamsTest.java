@@ -117,7 +117,11 @@ class BodyStreamsTest {
     ServiceCalls stock = new CallTable(Rules.DEFAULT, () -> 0).of("stock");
     Callee callee = VanishedHost.at(81);
     return new Attempt(
-        stock, stock.begin(callee, callee), null, new AttemptRules(true, host.lost), failures::add);
+        stock,
+        stock.begin(callee, callee),
+        null,
+        new AttemptRules(true, true, host.lost),
+        failures::add);
   }
 
   /** Has some bytes, and then waits until it is closed. */

@@ -27,7 +27,7 @@ class ReactiveWaitTest {
               stock,
               stock.begin(VanishedHost.at(81), this),
               null,
-              new AttemptRules(true, host.lost),
+              new AttemptRules(true, true, host.lost),
               failure -> {}));
 
   @Test

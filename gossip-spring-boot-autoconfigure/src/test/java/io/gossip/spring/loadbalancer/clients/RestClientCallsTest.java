@@ -271,7 +271,9 @@ class RestClientCallsTest {
       attempts.incrementAndGet();
       Call call = stock.begin(instance, new Object());
       Objects.requireNonNull(BlockingAttempts.current())
-          .began(new Attempt(stock, call, null, new AttemptRules(true, host.lost), failure -> {}));
+          .began(
+              new Attempt(
+                  stock, call, null, new AttemptRules(true, true, host.lost), failure -> {}));
       try {
         return next.execute(request, body);
       } catch (ConnectException e) {

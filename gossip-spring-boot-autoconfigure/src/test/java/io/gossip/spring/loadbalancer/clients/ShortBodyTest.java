@@ -116,7 +116,11 @@ record ShortBodyTest(String method, int status, String body, boolean isBroken) {
     ServiceCalls stock = new CallTable(Rules.DEFAULT, () -> 0).of("stock");
     Callee callee = new Callee(Members.serving("a", "stock", 81).identity(), "stock", "a", 81);
     return new Attempt(
-        stock, stock.begin(callee, callee), null, new AttemptRules(true, null), failures::add);
+        stock,
+        stock.begin(callee, callee),
+        null,
+        new AttemptRules(true, true, null),
+        failures::add);
   }
 
   private static URI uri(ServerSocket server) {

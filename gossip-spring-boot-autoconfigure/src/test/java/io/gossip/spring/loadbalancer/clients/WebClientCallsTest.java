@@ -154,7 +154,7 @@ class WebClientCallsTest {
       attempts.incrementAndGet();
       Call call = stock.begin(instance, new Object());
       Objects.requireNonNull(Attempts.of(request.attributes()))
-          .began(new Attempt(stock, call, null, new AttemptRules(true, null), failure -> {}));
+          .began(new Attempt(stock, call, null, new AttemptRules(true, true, null), failure -> {}));
       return next.exchange(request).doOnError(failure -> stock.end(call, Call.End.REFUSED, ""));
     });
   }

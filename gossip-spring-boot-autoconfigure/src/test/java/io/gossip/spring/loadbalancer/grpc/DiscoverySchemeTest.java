@@ -12,12 +12,15 @@ import io.gossip.revocation.RevocationList;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.addressee.AddresseeCheck;
+import io.gossip.spring.lane.LaneHeader;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.Members;
+import io.gossip.spring.service.Shares;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -31,6 +34,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
 import io.netty.util.NetUtil;
 import java.io.BufferedReader;
@@ -56,6 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Real channels to real servers, for a view that the test makes up. */
 class DiscoverySchemeTest {
@@ -72,6 +77,7 @@ class DiscoverySchemeTest {
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
   private volatile Membership view = Members.view(SELF);
   private volatile List<Lease> leases = List.of();
+  private volatile Shares shares = Shares.NONE;
   private volatile Instant now = Instant.EPOCH;
   private final DiscoveryScheme scheme =
       scheme(
@@ -100,7 +106,7 @@ class DiscoverySchemeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"round_robin", "pick_first"})
+  @ValueSource(strings = {"round_robin", "pick_first", GroupBalancer.POLICY})
   void lastInstanceGetsNoCallWhileItIsOutOfService(String policy) throws IOException {
     Member oak = server("oak");
     Channel channel = channel(scheme, "discovery:///stock", policy);
@@ -216,7 +222,8 @@ class DiscoverySchemeTest {
                       return next.startCall(call, headers);
                     }
                   });
-              GrpcReceiver.addTo(builder, new AddresseeCheck(node, () -> service));
+              GrpcReceiver.addTo(
+                  builder, new AddresseeCheck(node, () -> service, new LaneHeader(true)));
             });
     assertThat(node.state()).containsEntry(Addressee.STATE_KEY, "grpc");
     show(Members.with(oak, Addressee.STATE_KEY, "grpc"));
@@ -231,6 +238,97 @@ class DiscoverySchemeTest {
     }
   }
 
+  @Test
+  void aVersionGetsItsShareWhileItsServerAcceptsConnections() throws IOException {
+    shares = new Shares(Map.of("2", 10));
+    Member oak = server("oak");
+    Member canary = Members.with(server("canary"), "service.version", "2");
+    show(oak, server("elm"), canary);
+    Channel channel = routed("discovery:///stock");
+    await()
+        .atMost(Cluster.PATIENCE)
+        .untilAsserted(() ->
+            assertThat(
+                    Stream.generate(() -> call(channel))
+                        .limit(100)
+                        .filter("canary"::equals)
+                        .count())
+                .isBetween(8L, 12L));
+
+    shares = new Shares(Map.of("2", 100));
+    show(oak, canary);
+    awaitAnswers(channel, "canary");
+    show(oak, Members.with(canary, "service.port.grpc", "1"));
+    awaitAnswers(channel, "oak");
+    shares = Shares.NONE;
+    show(oak, canary);
+    awaitAnswers(channel, "oak", "canary");
+  }
+
+  @Test
+  void aLaneGoesFromAServersCallToItsChannels() throws IOException {
+    Member ofAda =
+        Members.member(
+            "of-ada",
+            Map.of(
+                "service.lane",
+                "ada",
+                "service.lane-of",
+                "stock",
+                "service.status",
+                "UP",
+                "service.host",
+                "127.0.0.1",
+                "service.port",
+                server("of-ada").state().getOrDefault("service.port.grpc", "")));
+    show(server("oak"), ofAda);
+    Channel stock = routed("named");
+    GossipNode node = GossipNode.builder().build();
+    opened.add(node);
+    NettyServerBuilder relay =
+        NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
+            .addService(
+                ServerServiceDefinition.builder("Server")
+                    .addMethod(
+                        NAME,
+                        ServerCalls.asyncUnaryCall((question, answer) -> {
+                          answer.onNext(call(stock));
+                          answer.onCompleted();
+                        }))
+                    .build());
+    GrpcReceiver.addTo(relay, new AddresseeCheck(node, () -> "front", new LaneHeader(true)));
+    Server server = relay.build().start();
+    opened.add(server::shutdownNow);
+    Channel front = channel(scheme, "127.0.0.1:" + server.getPort(), "pick_first");
+
+    for (String lane : List.of("ada", "bob", "ada", "no lane")) {
+      Metadata headers = new Metadata();
+      headers.put(GrpcLanes.HEADER, lane);
+      assertThat(
+              call(
+                  ClientInterceptors.intercept(
+                      front, MetadataUtils.newAttachHeadersInterceptor(headers))))
+          .isEqualTo(lane.equals("ada") ? "of-ada" : "oak");
+      assertThat(call(front)).isEqualTo("oak");
+    }
+    awaitAnswers(channel(scheme, "discovery:///stock", "round_robin"), "oak");
+  }
+
+  /** Returns a channel as Spring gRPC builds it. */
+  private Channel routed(String name) {
+    ManagedChannelBuilder<?> builder =
+        ManagedChannelBuilder.forTarget("discovery:///stock").usePlaintext();
+    scheme.route(
+        name,
+        builder,
+        new MockEnvironment()
+            .withProperty("spring.grpc.client.channel.named.target", "discovery:///stock"));
+    scheme.assign(builder);
+    ManagedChannel channel = builder.build();
+    opened.add(0, channel::shutdownNow);
+    return channel;
+  }
+
   private void show(Member... members) {
     view = Members.view(SELF, members);
     joined.complete(null);
@@ -242,6 +340,7 @@ class DiscoverySchemeTest {
         new DiscoveryScheme(
             new GrpcServers(
                 () -> services,
+                () -> service -> shares,
                 () -> "production",
                 true,
                 () -> now,
