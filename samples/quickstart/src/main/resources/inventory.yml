@@ -12,6 +12,7 @@ gossip:
     - 127.0.0.1:7949 # pricing
   bind:
     host: 127.0.0.1 # this machine only; leave it out on a real network
+  instance.version: 1
   dashboard:
     enabled: true # /actuator/gossipdashboard
   numbers:

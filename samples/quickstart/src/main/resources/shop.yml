@@ -30,9 +30,10 @@ server:
   address: 127.0.0.1
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, gossipsettings, metrics
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, gossipsettings, gossiptraffic, metrics
   endpoint.gossipsettings: # on a real network, protect it with Spring Security
     access: unrestricted
+  endpoint.gossiptraffic.access: unrestricted # likewise
   endpoint.health.show-details: always
 
 logging:

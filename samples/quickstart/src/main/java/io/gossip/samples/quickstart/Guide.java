@@ -31,6 +31,11 @@ final class Guide {
 
               %s
 
+            Start version 2 of the inventory, give it 10 %%, see it fail in this log, and withdraw it:
+              %s &
+              %s
+              %s
+
             In a browser, the cluster as an inventory sees it:
 
               %s
@@ -68,6 +73,9 @@ final class Guide {
                     Instance.SHOP.url("/order/apple"),
                     startCommand(target.instance(), classPath),
                     loadCommand(classPath),
+                    startCommand(Instance.CANARY, classPath),
+                    shareCommand(10),
+                    shareCommand(0),
                     Instance.INVENTORY_1.url("/actuator/gossipdashboard"),
                     Instance.SHOP.url("/order/apple"),
                     Instance.SHOP.url("/services"),
@@ -89,6 +97,13 @@ final class Guide {
     return classPath.endsWith(".jar")
         ? "java -jar " + relativePath(classPath) + " " + instance.id()
         : "java -cp " + classPath + " " + Quickstart.class.getName() + " " + instance.id();
+  }
+
+  private static String shareCommand(int percent) {
+    return "curl -H 'Content-Type: application/json' -d '{\"service\":\"inventory\",\"version\":\"2\",\"percent\":"
+        + percent
+        + "}' "
+        + Instance.SHOP.url("/actuator/gossiptraffic");
   }
 
   private static String loadCommand(String classPath) {

@@ -5,13 +5,20 @@ import io.gossip.samples.quickstart.pricing.PricingApplication;
 import io.gossip.samples.quickstart.shop.ShopApplication;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** A process of the quickstart: its application and its ports. */
 enum Instance {
   SHOP("shop", 8080, 7946),
   INVENTORY_1("inventory-1", 8081, 7947),
   INVENTORY_2("inventory-2", 8082, 7948),
-  PRICING("pricing", 8083, 7949);
+  PRICING("pricing", 8083, 7949),
+  /** Version 2 of the inventory, which the user starts. */
+  CANARY("inventory-v2", 8084, 7950);
+
+  /** Those that the launcher starts. */
+  static final Set<Instance> AT_START = EnumSet.range(SHOP, PRICING);
 
   private final String id;
   private final int webPort;
@@ -62,6 +69,11 @@ enum Instance {
     switch (this) {
       case SHOP -> ShopApplication.main(args);
       case INVENTORY_1, INVENTORY_2 -> InventoryApplication.main(args);
+      case CANARY -> {
+        System.setProperty("gossip.instance.version", "2");
+        InventoryApplication.main(args);
+        Thread.ofVirtual().start(new Customer());
+      }
       case PRICING -> PricingApplication.main(args);
     }
   }

@@ -32,8 +32,8 @@ final class Launcher {
       System.exit(1);
     }
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop")); // Ctrl-C, SIGTERM, exit
-    System.out.println("Starting " + Instance.values().length + " processes ...");
-    for (Instance instance : Instance.values()) {
+    System.out.println("Starting " + Instance.AT_START.size() + " processes ...");
+    for (Instance instance : Instance.AT_START) {
       children.add(ChildProcess.start(instance, classPath));
     }
     String order = awaitOrder();
@@ -57,7 +57,7 @@ final class Launcher {
 
   private static List<String> takenPorts() {
     List<String> taken = new ArrayList<>();
-    for (Instance instance : Instance.values()) {
+    for (Instance instance : Instance.AT_START) {
       if (!isFree(instance.webPort())) {
         taken.add(instance.webPort() + " (web, " + instance.id() + ")");
       }

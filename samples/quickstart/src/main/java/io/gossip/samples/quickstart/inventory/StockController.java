@@ -1,6 +1,7 @@
 package io.gossip.samples.quickstart.inventory;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.number.ClusterNumbers;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.http.ResponseEntity;
@@ -18,8 +19,11 @@ class StockController {
   private final AtomicInteger underWay = new AtomicInteger();
   private volatile int delayMillis;
   private volatile int status = 200;
+  private final boolean hasBug;
+  private final AtomicInteger requests = new AtomicInteger();
 
-  StockController(GossipNode node, ClusterNumbers numbers) {
+  StockController(GossipNode node, ClusterNumbers numbers, GossipInstanceProperties instance) {
+    this.hasBug = "2".equals(instance.version()); // a release that should be withdrawn
     this.node = node;
     numbers.set("load", () -> (underWay.get() + 1) * (delayMillis + 1)); // all members know it
   }
@@ -33,7 +37,9 @@ class StockController {
       underWay.decrementAndGet();
     }
     int stock = Math.floorMod(item.hashCode(), 100); // stands for a query to a database
-    return ResponseEntity.status(status).body(new Stock(item, stock, node.id().value()));
+    boolean hitsBug = hasBug && requests.incrementAndGet() % 2 == 0;
+    return ResponseEntity.status(hitsBug ? 500 : status)
+        .body(new Stock(item, stock, node.id().value()));
   }
 
   /** Makes this instance slow, as a busy database would. */
