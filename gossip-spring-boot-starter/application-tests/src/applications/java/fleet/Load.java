@@ -19,7 +19,8 @@ public final class Load {
     REDIRECT(16, 10_000),
     UPLOAD(1, 2_000),
     STREAM(1, 3_000),
-    LARGE(1, 3_000);
+    LARGE(1, 3_000),
+    LANE(1, 500);
 
     final int atOnce;
     final long millisBetween;
@@ -77,6 +78,8 @@ public final class Load {
     boolean heads = random.nextBoolean();
     return switch (work) {
       case QUICK -> quick();
+      case LANE ->
+          id -> InLane.call(() -> expect(1, client.get("/stock/price?lane=ada&id=" + id, 0)));
       case BURST -> order(1_000, 200);
       case LONG -> order(millis, 200);
       case REDIRECT -> order(9_000, heads ? 302 : 303);
@@ -90,7 +93,11 @@ public final class Load {
     return switch (random.nextInt(3)) {
       case 0 -> order(0, 200);
       case 1 -> id -> client.put("/stock/price?id=" + id);
-      default -> id -> expect(1, client.get("/stock/price?id=" + id, 0));
+      default ->
+          id -> {
+            Ledger.note("GETS", id, "");
+            expect(1, client.get("/stock/price?id=" + id, 0));
+          };
     };
   }
 

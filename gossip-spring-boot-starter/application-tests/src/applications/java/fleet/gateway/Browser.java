@@ -34,7 +34,9 @@ final class Browser implements Client {
 
   @Override
   public long get(String path, long millisPerLine) throws IOException, InterruptedException {
-    return read(request(path), millisPerLine);
+    HttpRequest.Builder request = request(path);
+    return read(
+        path.contains("lane=ada") ? request.header("Gossip-Lane", "ada") : request, millisPerLine);
   }
 
   @Override

@@ -29,6 +29,9 @@ final class Fleet implements AutoCloseable {
   /** The ledger's name for the called service of another cluster, which must get none either. */
   static final String STAGING = "staging";
 
+  /** The ledger's name for the instance of the called service that is in a lane. */
+  static final String LANE = "lane";
+
   final Lab lab;
   final FleetSetup setup;
   final Ledger ledger = new Ledger();
@@ -69,6 +72,11 @@ final class Fleet implements AutoCloseable {
 
   /** Starts an application on the next host. */
   void start(String service, List<String> command) {
+    start(hosts.get(members.size()), service, command);
+  }
+
+  /** Starts an application on a host of its own, after all others. */
+  void start(Host host, String service, List<String> command) {
     int index = members.size();
     List<String> all = new ArrayList<>(command);
     all.add("--spring.main.banner-mode=off");
@@ -83,7 +91,7 @@ final class Fleet implements AutoCloseable {
     if (setup.answering().contains(index)) {
       all.addAll(FleetOutsider.PORTS);
     }
-    members.add(new FleetMember(hosts.get(index), ledger, service, all));
+    members.add(new FleetMember(host, ledger, service, all));
   }
 
   /** Replaces the key that each application reads at its start and at a refresh. */

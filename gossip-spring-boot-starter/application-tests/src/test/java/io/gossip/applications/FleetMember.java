@@ -129,10 +129,15 @@ final class FleetMember {
   }
 
   private HostProcess launch(Ledger.Life next) {
+    next.isCanary = command.contains("--gossip.instance.version=2");
     List<String> named = new ArrayList<>(command);
     named.add("--host=" + host.name());
     boolean isStaging = next.service.equals(Fleet.STAGING);
-    named.add("--spring.application.name=" + (isStaging ? Fleet.STOCK : next.service));
+    boolean isInLane = next.service.equals(Fleet.LANE);
+    named.add("--spring.application.name=" + (isStaging || isInLane ? Fleet.STOCK : next.service));
+    if (isInLane) {
+      named.add("--gossip.instance.lane=ada");
+    }
     named.add("--gossip.cluster-name=" + (isStaging ? Fleet.STAGING : "fleet"));
     return host.start(
         host.name(),

@@ -78,6 +78,16 @@ record FleetOutsider(Host host) {
     return wrong;
   }
 
+  /** Gives version 2 of the called service a share, and returns the answer. */
+  String share(Host member, int percent) {
+    return curl(
+        "--json '{\"service\":\"stock\",\"version\":\"2\",\"percent\":"
+            + percent
+            + "}' http://"
+            + member.address()
+            + ":8081/actuator/gossiptraffic");
+  }
+
   /** An instance that has failed stays a target, so that an alert can fire. */
   private static Set<String> runningTargets(String json) {
     return set(

@@ -32,7 +32,8 @@ record FleetPlan(
     Set<Work> works,
     @Nullable JobPlace job,
     FleetSetup setup,
-    List<Step> steps) {
+    List<Step> steps,
+    FleetRouting routing) {
 
   enum Client {
     REST_CLIENT,
@@ -60,7 +61,9 @@ record FleetPlan(
     /** Large answers with a slow consumer. */
     LARGE,
     /** The quick calls of the applications' class Job. */
-    JOB
+    JOB,
+    /** Quick GETs in a lane. */
+    LANE
   }
 
   enum JobPlace {
@@ -88,12 +91,19 @@ record FleetPlan(
     boolean hasVirtualThreads = random.nextInt(3) == 0;
     int timeout = anyOf(random, List.of(0, 0, 0, 5, 30));
     Set<Work> works = EnumSet.of(Work.QUICK);
-    EnumSet.complementOf(EnumSet.of(Work.QUICK, Work.JOB)).stream()
+    EnumSet.complementOf(EnumSet.of(Work.QUICK, Work.JOB, Work.LANE)).stream()
         .filter(work -> random.nextInt(6) < (work == Work.BURST ? 3 : 4))
         .forEach(works::add);
     boolean mayHaveJob = instances > 0 && outlastsTheStop(client, library);
     JobPlace job = mayHaveJob ? anyOf(random, List.of(JobPlace.values())) : null;
     FleetSetup setup = FleetSetup.draw(random, instances + 1);
+    boolean audits = random.nextInt(3) > 0;
+    boolean hasWatchdog = random.nextInt(3) == 0;
+    List<Step> steps = FleetSteps.draw(random, instances, setup, job != null);
+    FleetRouting routing = FleetRouting.draw(random, instances);
+    if (routing.hasLane()) {
+      works.add(Work.LANE);
+    }
     return new FleetPlan(
         seed,
         instances,
@@ -101,12 +111,13 @@ record FleetPlan(
         library,
         hasVirtualThreads,
         timeout == 0 ? null : Duration.ofSeconds(timeout),
-        /* audits= */ random.nextInt(3) > 0,
-        /* hasWatchdog= */ random.nextInt(3) == 0,
+        audits,
+        hasWatchdog,
         works,
         job,
         setup,
-        FleetSteps.draw(random, instances, setup, job != null));
+        steps,
+        routing);
   }
 
   int spareHosts() {
@@ -126,6 +137,9 @@ record FleetPlan(
   List<String> arguments() {
     List<String> settings = new ArrayList<>();
     settings.add("load.seed=" + seed);
+    if (routing.hasLane()) {
+      settings.add("gossip.loadbalancer.trust-lane-header=true");
+    }
     settings.add("load.client=" + client);
     settings.add("load.audit=" + audits);
     settings.add("load.watchdog=" + hasWatchdog);

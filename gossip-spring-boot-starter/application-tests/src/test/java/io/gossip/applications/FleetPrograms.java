@@ -31,9 +31,25 @@ final class FleetPrograms {
 
   private FleetPrograms() {}
 
+  static boolean isReleased() {
+    return !RELEASED.isEmpty();
+  }
+
   /** Returns the command of the member with this index, which is an instance. */
   static List<String> stock(FleetSetup setup, int index) {
     return command(withLibrariesFor(setup, index, stockApplication()));
+  }
+
+  /** Returns the command of an instance that also has the endpoint for shares. */
+  static List<String> stockWithShares(FleetSetup setup, int index) {
+    List<String> command =
+        command(withLibraries(setup, /* hasActuator= */ true, stockApplication()));
+    command.add("--management.endpoints.web.exposure.include=gossiptraffic");
+    command.add("--management.endpoint.gossiptraffic.access=unrestricted");
+    if (!setup.answering().contains(index)) {
+      command.add("--management.server.port=8081");
+    }
+    return command;
   }
 
   static List<String> caller(FleetPlan plan) {
@@ -80,11 +96,16 @@ final class FleetPrograms {
   }
 
   private static Application withLibrariesFor(FleetSetup setup, int index, Application plain) {
+    return withLibraries(setup, setup.answering().contains(index), plain);
+  }
+
+  private static Application withLibraries(
+      FleetSetup setup, boolean hasActuator, Application plain) {
     List<Path> entries = new ArrayList<>(plain.classPath().entries());
     if (setup.seeding().hasTable()) {
       entries.addAll(Pom.of("org.postgresql:postgresql").classPath().entries());
     }
-    if (setup.answering().contains(index)) {
+    if (hasActuator) {
       entries.addAll(Pom.of(Pom.boot("actuator")).classPath().entries());
     }
     ClassPath all = new ClassPath(entries.stream().distinct().toList());

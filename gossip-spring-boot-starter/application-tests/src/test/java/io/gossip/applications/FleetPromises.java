@@ -6,10 +6,13 @@ import io.gossip.applications.Ledger.Fault;
 import io.gossip.applications.Ledger.Life;
 import io.gossip.applications.Ledger.Request;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +69,12 @@ record FleetPromises(Ledger ledger) {
             .filter(each -> each.bookers.stream().map(life -> life.host).distinct().count() > 1));
   }
 
-  /** In good order, nothing fails. */
+  /** In good order, nothing fails. Nor does a quick GET when an instance is killed. */
   List<Request> failedInGoodOrder(int poolSize) {
     return read(() ->
         failed()
-            .filter(each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB).contains(each.work))
+            .filter(
+                each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB, Work.LANE).contains(each.work))
             .filter(each -> !hasOutwaitedTheDrain(each, poolSize))
             .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
             .filter(each -> !mayHaveTakenClosedConnection(each))
@@ -124,6 +128,55 @@ record FleetPromises(Ledger ledger) {
             .filter(each -> each.beganAt != Ledger.NEVER)
             .filter(
                 each -> each.receivers.stream().anyMatch(life -> wrong.contains(life.service))));
+  }
+
+  /** Returns the calls without a lane that the instance in a lane has received. */
+  List<Request> inForeignLane() {
+    return read(() ->
+        ledger.requests().stream()
+            .filter(each -> each.work != null && each.work != Work.LANE)
+            .filter(
+                each -> each.receivers.stream().anyMatch(life -> life.service.equals(Fleet.LANE))));
+  }
+
+  /** Share and lane outlive each fault: returns how the last calls since this moment miss them. */
+  List<String> misroutedSince(long moment, FleetRouting routing) {
+    return read(() -> {
+      List<String> wrong = new ArrayList<>();
+      List<Life> ofLane = lastReceivers(moment, 10, each -> each.work == Work.LANE);
+      if (routing.hasLane()
+          && (ofLane.size() < 10
+              || ofLane.stream().anyMatch(life -> !life.service.equals(Fleet.LANE)))) {
+        wrong.add("the last calls of the lane went to " + ofLane);
+      }
+      boolean hasBothVersions =
+          instances()
+                  .filter(life -> life.stoppedBy == null)
+                  .map(life -> life.isCanary)
+                  .distinct()
+                  .count()
+              == 2;
+      List<Life> usual = lastReceivers(moment, 100, each -> each.work != Work.LANE);
+      long ofCanary = usual.stream().filter(life -> life.isCanary).count();
+      if (routing.percent() > 0
+          && hasBothVersions
+          && !ledger.hasDamping
+          && (usual.size() < 100 || Math.abs(ofCanary - routing.percent()) > 6)) {
+        wrong.add("version 2 got " + ofCanary + " of the last " + usual.size() + " calls");
+      }
+      return wrong.stream();
+    });
+  }
+
+  private List<Life> lastReceivers(long moment, int count, Predicate<Request> kind) {
+    return ledger.requests().stream()
+        .filter(each ->
+            each.beganAt >= moment && each.beganAt != Ledger.NEVER && !each.receivers.isEmpty())
+        .filter(kind)
+        .sorted(Comparator.comparingLong((Request each) -> each.beganAt).reversed())
+        .limit(count)
+        .map(each -> each.receivers.getFirst())
+        .toList();
   }
 
   /** It heals: returns the new processes that got no calls for this time, without a fault. */
@@ -227,7 +280,9 @@ record FleetPromises(Ledger ledger) {
       return false;
     }
     return switch (fault.kind) {
-      case KILL, REMOVAL -> request.beganAt - AFTER_KILL_MILLIS <= fault.to;
+      case KILL, REMOVAL ->
+          request.beganAt - AFTER_KILL_MILLIS <= fault.to
+              && (!request.isGet || fault.host.equals(Objects.requireNonNull(request.caller).host));
       case STALL -> request.beganAt - REUNION_MILLIS <= fault.to;
       default -> true;
     };

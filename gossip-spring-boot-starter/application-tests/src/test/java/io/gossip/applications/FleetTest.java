@@ -13,6 +13,7 @@ import io.gossip.lab.NetworkLab;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,7 +40,8 @@ class FleetTest {
       FleetPromises promises,
       List<Request> brokenOff,
       List<Delay> notCalled,
-      List<String> wrongLists) {
+      List<String> wrongLists,
+      List<String> misrouted) {
 
     boolean needsControl() {
       return !brokenOff.isEmpty() || !notCalled.isEmpty();
@@ -77,7 +79,8 @@ class FleetTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aRandomFleetKeepsThePromises(long seed, Lab lab) {
     FleetPlan plan = FleetPlan.draw(seed);
-    Outcome outcome = play(plan, fleet(lab, "host", plan, plan.setup()), List.of(), FIRST_CALLS);
+    Outcome outcome =
+        play(plan, fleet(lab, "host", plan, plan.setup()), plan.routing(), List.of(), FIRST_CALLS);
     Outcome anyway = outcome.needsControl() ? playPlain(plan, lab) : outcome;
 
     List<String> broken = new ArrayList<>();
@@ -95,6 +98,8 @@ class FleetTest {
     note(broken, "refused while draining", outcome.promises.refusedWhileDraining());
     note(broken, "at the wrong service", outcome.promises.atWrongService());
     note(broken, "wrong lists", outcome.wrongLists);
+    note(broken, "in a foreign lane", outcome.promises.inForeignLane());
+    note(broken, "misrouted", outcome.misrouted);
     System.out.println("Fleet " + seed + (broken.isEmpty() ? " passed" : " FAILED: " + broken));
     assertThat(broken).as("%s", plan).isEmpty();
   }
@@ -108,7 +113,7 @@ class FleetTest {
           "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
               .formatted(i, plain.hosts.get(i + 1).address()));
     }
-    return play(plan, plain, arguments, FIRST_PLAIN_CALLS);
+    return play(plan, plain, FleetRouting.NONE, arguments, FIRST_PLAIN_CALLS);
   }
 
   private static Fleet fleet(Lab lab, String name, FleetPlan plan, FleetSetup setup) {
@@ -116,13 +121,21 @@ class FleetTest {
   }
 
   private static Outcome play(
-      FleetPlan plan, Fleet fleet, List<String> arguments, Duration firstCalls) {
+      FleetPlan plan,
+      Fleet fleet,
+      FleetRouting routing,
+      List<String> arguments,
+      Duration firstCalls) {
     try (fleet) {
       FleetPromises promises = new FleetPromises(fleet.ledger);
-      start(plan, fleet, arguments);
+      start(plan, fleet, routing, arguments);
       assertThat(after(HEALING, () -> promises.notCalledSince(0)))
           .as("never called in %s", plan)
           .isEmpty();
+      if (routing.percent() > 0) {
+        assertThat(fleet.outsider.share(fleet.members.get(1).host, routing.percent()))
+            .contains("\"heldByOthers\":true");
+      }
       fleet.lab.pass(WARM_UP);
       long calmSince = causeEvents(plan, fleet);
       List<String> wrongLists = after(LISTS, () -> wrongLists(fleet));
@@ -131,17 +144,30 @@ class FleetTest {
       after(HEALING, () -> promises.notCalledSince(calmSince))
           .forEach(life -> notCalled.add(Delay.endless(life)));
       notCalled.addAll(promises.newButNotCalled(firstCalls));
+      List<String> misrouted = after(HEALING, () -> promises.misroutedSince(calmSince, routing));
       fleet.ledger.close();
-      return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists);
+      return new Outcome(
+          promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists, misrouted);
     }
   }
 
-  private static void start(FleetPlan plan, Fleet fleet, List<String> arguments) {
+  private static void start(
+      FleetPlan plan, Fleet fleet, FleetRouting routing, List<String> arguments) {
     Runnable startAll =
         () -> {
           fleet.start(Fleet.CALLER, plus(FleetPrograms.caller(plan), arguments));
           for (int i = 1; i <= plan.instances(); i++) {
-            fleet.start(Fleet.STOCK, plus(FleetPrograms.stock(fleet.setup, i), arguments));
+            List<String> stock =
+                i == 1 && routing.percent() > 0
+                    ? FleetPrograms.stockWithShares(fleet.setup, i)
+                    : FleetPrograms.stock(fleet.setup, i);
+            fleet.start(Fleet.STOCK, plus(plus(stock, routing.arguments(i)), arguments));
+          }
+          if (routing.hasLane()) {
+            fleet.start(
+                fleet.lab.host("lane"),
+                Fleet.LANE,
+                FleetPrograms.stock(fleet.setup, plan.instances() + 1));
           }
           fleet.members.forEach(FleetMember::awaitReady);
         };
@@ -181,7 +207,9 @@ class FleetTest {
   /** Every port answers. */
   private static List<String> wrongLists(Fleet fleet) {
     List<FleetMember> members =
-        fleet.running().stream().filter(each -> !each.service().equals(Fleet.STAGING)).toList();
+        fleet.running().stream()
+            .filter(each -> !Set.of(Fleet.STAGING, Fleet.LANE).contains(each.service()))
+            .toList();
     List<Life> running = members.stream().map(FleetMember::life).toList();
     return members.stream()
         .filter(FleetMember::answersOutsiders)

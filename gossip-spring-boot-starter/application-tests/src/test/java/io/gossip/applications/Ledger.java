@@ -27,6 +27,7 @@ final class Ledger {
     final List<Long> received = new ArrayList<>();
 
     long readyAt = NEVER;
+    boolean isCanary;
     long stoppedAt = NEVER;
     FleetFaults.@Nullable Kind stoppedBy;
 
@@ -57,6 +58,7 @@ final class Ledger {
     @Nullable Life caller;
     FleetPlan.@Nullable Work work;
     boolean isPost;
+    boolean isGet;
     long beganAt = NEVER;
 
     /** When an instance has handed its whole answer to its operating system. */
@@ -186,6 +188,7 @@ final class Ledger {
         from.received.add(at);
       }
       case "POSTS" -> request.isPost = true;
+      case "GETS" -> request.isGet = true;
       case "BOOKED" -> request.bookers.add(from);
       case "SENT" -> request.sentAt = at;
       case "SUCCEEDED", "GIVEN_UP" -> request.endedAt = at;
