@@ -492,7 +492,7 @@ groups:
         annotations:
           summary: '{{ $value }} caller(s) find no instance of {{ $labels.member }}'
           description: >-
-            Start an instance, or check the name in the URL of the caller.
+            Calls to this service fail at once. Start an instance, or check the name in the URL of the caller.
           runbook_url: docs/observability/ALERTS.md#gossipcalledservicemissing
       - alert: GossipShareUnmet
         # A caller that makes no further call reports this for a minute.

@@ -32,7 +32,7 @@ public record CallMeters(
     }
     FunctionCounter.builder(
             "gossip.loadbalancer.calls.repeated", balancing.table(), CallTable::repeated)
-        .description("Calls that reached no server and went to another instance")
+        .description("Further attempts after a connection was refused or broke")
         .register(registry);
     FunctionCounter.builder("gossip.loadbalancer.calls.lost", balancing.lost(), LostCalls::ended)
         .description("Calls that were ended because their instance had vanished")

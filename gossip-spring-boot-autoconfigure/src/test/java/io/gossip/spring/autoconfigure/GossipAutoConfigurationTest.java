@@ -218,13 +218,13 @@ class GossipAutoConfigurationTest {
               .hasSingleBean(NoAutoServiceRegistration.class)
               .doesNotHaveBean(GossipAutoServiceRegistration.class);
           GossipNode node = context.getBean(GossipNode.class);
-          assertThat(node.state()).isEmpty();
+          assertThat(node.state()).containsOnlyKeys("gossip.shares");
           GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
           GossipRegistration registration = context.getBean(GossipRegistration.class);
           registry.register(registration);
           assertThat(node.state()).containsEntry("service.id", "orders");
           registry.deregister(registration);
-          assertThat(node.state()).isEmpty();
+          assertThat(node.state()).containsOnlyKeys("gossip.shares");
         });
   }
 

@@ -333,6 +333,18 @@ class EveryClientTest {
     }
   }
 
+  @Test
+  void aRefusalAfterTheRetryOfTheReactiveGatewayIsNotTakenForTheFirstAnswer() {
+    CalledService service =
+        services(Set.of(Client.GATEWAY), Source.MEMBERS, "near", "far", "far").get(0);
+    service.first().mode = Mode.ERROR;
+    service.servers.get(1).closePort();
+
+    for (int call = 0; call < 4; call++) {
+      assertThat(gateway.get("/retried/" + service.name)).startsWith(service.servers.get(2).id);
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"GATEWAY", "MVC_GATEWAY"})
   void uploadsThatABrowserBreaksOffDoNotCountAgainstAnInstance(Client client) throws IOException {

@@ -2,11 +2,16 @@ package io.gossip.spring.loadbalancer.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.gossip.spring.discovery.WebAddress;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -19,6 +24,18 @@ class CallReportsTest {
   private final ServiceCalls mail = new CallTable(Rules.DEFAULT, now::get).of("reported-mail");
   private final Callee instance =
       new Callee(new WebAddress("host", 80).identity(), "reported-mail", "host", 80);
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger(FailedCalls.class);
+
+  @BeforeEach
+  void showInfo() {
+    logger.setLevel(Level.INFO);
+  }
+
+  @AfterEach
+  void hideInfo() {
+    logger.setLevel(null);
+  }
 
   @Test
   void aFailedCallIsNamedWithoutTheParametersOfItsUrl(CapturedOutput output) {
