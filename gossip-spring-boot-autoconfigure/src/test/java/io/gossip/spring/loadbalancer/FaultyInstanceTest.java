@@ -11,9 +11,11 @@ import io.gossip.spring.loadbalancer.calls.Rules;
 import io.gossip.spring.loadbalancer.calls.Standing;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.Shares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,30 @@ class FaultyInstanceTest {
       fleet.steadily(90, calls);
       assertThat(fleet.first().standing()).as("seed %d", seed).isEqualTo(Standing.QUARANTINED);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ERROR, 2, 30", "NONE, 2, 30", "NONE, 600, 6"})
+  void aBrokenVersionLosesItsShareEvenWithMostInstancesAndGetsItBack(
+      String fault, int timeOutSeconds, int most) {
+    Fleet.play(
+        1,
+        fleet -> {
+          List<Fleet.Server> canaries =
+              List.of(fleet.add("service.version", "2"), fleet.add("service.version", "2"));
+          fleet.shares = new Shares(Map.of("2", 10));
+          fleet.timeOut = Duration.ofSeconds(timeOutSeconds);
+          fleet.warmUp();
+          canaries.forEach(each -> each.always(fault.equals("ERROR") ? Reply.ERROR : Reply.NONE));
+
+          fleet.steadily(50, 1000);
+          assertThat(fleet.failed).isBetween(1, most);
+
+          canaries.forEach(each -> each.always(Reply.QUICK));
+          fleet.steadily(50, 3000);
+          fleet.steadily(50, 1000);
+          assertThat(fleet.first().calls).isBetween(895, 905);
+        });
   }
 
   @ParameterizedTest

@@ -119,6 +119,7 @@ final class Fleet {
   final CallTable table;
   final ServiceCalls service;
   final InstanceChoices choices;
+  Shares shares = Shares.NONE;
   Duration timeOut = Duration.ofSeconds(2);
   Call.End endOfTimeOut = Call.End.BROKEN;
   IntFunction<Order> orders = number -> Order.PLAIN;
@@ -161,7 +162,7 @@ final class Fleet {
             null,
             true,
             service -> null,
-            Shares.Source.NONE);
+            service -> shares);
     balancer =
         balancer(
             new GossipServiceInstanceListSupplier(
@@ -202,9 +203,12 @@ final class Fleet {
   }
 
   Server add(String zone) {
+    return add("meta.zone", zone);
+  }
+
+  Server add(String key, String value) {
     int number = byId.size();
-    Member member =
-        Members.with(Members.serving("s" + number, "stock", 81 + number), "meta.zone", zone);
+    Member member = Members.with(Members.serving("s" + number, "stock", 81 + number), key, value);
     Server server = new Server(member);
     byId.put(server.id(), server);
     enter(server);

@@ -103,7 +103,7 @@ final class PeerComparison {
         standings.put(
             each.identity,
             each.quarantine.admitsTrial(now) ? Standing.ON_TRIAL : Standing.QUARANTINED);
-      } else if (each.quarantine.isOn() || isFailing(each)) {
+      } else if (each.quarantine.isOn() || isFailing(each) || isSilent(each)) {
         standings.put(each.identity, Standing.FAILING);
       } else if (each.isOverloaded(now) && !mostAreOverloaded) {
         standings.put(each.identity, Standing.OVERLOADED);
@@ -119,6 +119,11 @@ final class PeerComparison {
     return rules.errors()
         && ((instance.failures.inARow >= BAD_IN_A_ROW && hasFailedLately(instance))
             || instance.failures.mostBodiesBreak(now));
+  }
+
+  /** Returns whether its waiting calls would put it into quarantine if most peers did better. */
+  private boolean isSilent(InstanceCalls instance) {
+    return rules.judgesWaiting() && recentPhi(instance) >= rules.phiThreshold();
   }
 
   private void weighWaitingCalls() {
