@@ -20,7 +20,7 @@ final class StateBudget {
 
   /** Entries that the node adds itself. They count only where they are used. */
   private static final List<String> OF_THE_NODE =
-      List.of("gossip.numbers", "gossip.certificate", "gossip.addressee");
+      List.of("gossip.numbers", "gossip.certificate", "gossip.addressee", "gossip.shares");
 
   private static final int SPARE_ENTRIES = 4;
   private static final int SPARE_BYTES_EACH = 256;
