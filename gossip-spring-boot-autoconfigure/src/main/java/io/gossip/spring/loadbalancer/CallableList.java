@@ -39,12 +39,8 @@ record CallableList(
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
-    return ReactiveLookUp.of(
-        instances,
-        () -> {
-          List<ServiceInstance> lane = choice.lanes().of(request);
-          return lane.isEmpty() ? lookUp() : Flux.just(filter.apply(lane));
-        });
+    List<ServiceInstance> lane = choice.inLane(request);
+    return lane.isEmpty() ? get() : Flux.just(filter.apply(lane));
   }
 
   private Flux<List<ServiceInstance>> lookUp() {

@@ -76,15 +76,24 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
     boolean mayRepeat =
         previous != null && !(list.obtain() instanceof RetryAwareServiceInstanceListSupplier);
     String key = choice.key(request); // a list of the application has applied neither key nor lane
+    List<ServiceInstance> lane = choice.inLane(request);
     Mono<Response<ServiceInstance>> chosen =
         list.obtain()
             .get(request)
             .next()
             .map(selection ->
                 chooseFrom(
-                    choice.forKey(key, choice.lanes().replace(request, selection)),
+                    choice.forKey(key, inLane(lane, selection)),
                     mayRepeat && selection.contains(previous) ? NextAttempt.FIRST : attempt));
     return attempt.isLast() && attempt.again() == null ? withOpenPort(chosen, PROBES) : chosen;
+  }
+
+  /** Returns the instances of a lane in place of a selection that has none of them. */
+  private static List<ServiceInstance> inLane(
+      List<ServiceInstance> lane, List<ServiceInstance> selection) {
+    return lane.isEmpty() || (!selection.isEmpty() && lane.contains(selection.getFirst()))
+        ? selection
+        : lane;
   }
 
   /**

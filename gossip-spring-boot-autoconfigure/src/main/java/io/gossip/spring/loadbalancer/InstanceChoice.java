@@ -5,11 +5,13 @@ import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.calls.Standing;
+import io.gossip.spring.loadbalancer.clients.Retries;
 import io.gossip.spring.service.Shares;
 import io.gossip.spring.service.Split;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,7 +55,11 @@ final class InstanceChoice {
   private final Split.Turn turn = new Split.Turn();
   private volatile @Nullable CallableInstances listed;
   private volatile @Nullable CallableInstances zoneReportedFor;
-  private volatile @Nullable Result last;
+
+  /** Lanes and sessions select parts, which must not displace the result for the whole service. */
+  private final AtomicReference<@Nullable Result> lastOfWhole = new AtomicReference<>();
+
+  private final AtomicReference<@Nullable Result> lastOfPart = new AtomicReference<>();
   private volatile boolean avoidsInLists;
   private volatile boolean hasStartersBalancer;
 
@@ -89,8 +95,22 @@ final class InstanceChoice {
     return identities;
   }
 
-  LaneInstances lanes() {
-    return lanes;
+  /**
+   * Returns the instances of the request's lane; empty if the usual ones have to serve it. It must
+   * run in the thread that begins the attempt.
+   */
+  List<ServiceInstance> inLane(@Nullable Request<?> request) {
+    List<ServiceInstance> lane = lanes.of(request);
+    if (lane.isEmpty()) {
+      return lane;
+    }
+    List<Identity> failed = Retries.next(request, identities::of).failed();
+    for (ServiceInstance each : open(lane)) {
+      if (!failed.contains(identities.of(each))) {
+        return lane;
+      }
+    }
+    return hasInstances() ? List.of() : lane;
   }
 
   boolean hasInstances() {
@@ -175,7 +195,9 @@ final class InstanceChoice {
       List<ServiceInstance> selection, @Nullable ZonePreference zone, List<Identity> failed) {
     Reasons now = reasons();
     Shares sharesNow = shares.of(calls.name());
-    Result result = last;
+    CallableInstances all = listed;
+    var last = all != null && all.all() == selection ? lastOfWhole : lastOfPart;
+    Result result = last.get();
     if (!failed.isEmpty()) {
       result = narrow(selection, now, zone, sharesNow, failed);
     } else if (result == null
@@ -185,7 +207,7 @@ final class InstanceChoice {
         || result.isZoneWorse != calls.isZoneWorse()
         || !result.reasons.isSameAs(now)) {
       result = narrow(selection, now, zone, sharesNow, List.of());
-      last = result;
+      last.set(result);
     }
     Preferred preferred = result.preferred.next(turn);
     return new NarrowedList(avoidsInLists ? preferred.instances : result.open, preferred.turns);

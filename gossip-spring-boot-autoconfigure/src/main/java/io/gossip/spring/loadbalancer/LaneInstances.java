@@ -29,7 +29,7 @@ final class LaneInstances {
     this.services = services;
   }
 
-  /** Returns those of the request's lane; empty if the usual instances have to serve it. */
+  /** Returns those of the request's lane; empty if it has none. */
   @SuppressWarnings("ReferenceEquality") // each change creates a new list
   List<ServiceInstance> of(@Nullable Request<?> request) {
     List<GossipInstance> now = services.peek().instancesInLanes(service);
@@ -53,14 +53,6 @@ final class LaneInstances {
       last = known;
     }
     return known.byLane.getOrDefault(lane.toLowerCase(Locale.ROOT), List.of());
-  }
-
-  /** Returns the instances of the request's lane in place of a selection that has none of them. */
-  List<ServiceInstance> replace(@Nullable Request<?> request, List<ServiceInstance> selection) {
-    List<ServiceInstance> lane = of(request);
-    return lane.isEmpty() || (!selection.isEmpty() && lane.contains(selection.getFirst()))
-        ? selection
-        : lane;
   }
 
   private static List<ServiceInstance> callable(List<GossipInstance> lane) {

@@ -134,6 +134,21 @@ class RoutingTest {
   }
 
   @Test
+  void theUsualInstancesServeALaneWhoseInstanceAcceptsNoConnections() {
+    Member ofAda = inLane("ada", "of-ada", 84);
+    view = Members.view(SELF, a, ofAda);
+
+    run(
+        "default",
+        context -> {
+          calls(context, 1, new HttpHeaders());
+          end(context, ofAda, Call.End.REFUSED);
+
+          assertThat(calls(context, 4, header(Lane.HEADER, "ada"))).containsOnlyKeys("a");
+        });
+  }
+
+  @Test
   void aServiceThatExistsOnlyInALaneHasNoInstanceForOthers() {
     view = Members.view(SELF, inLane("ada", "of-ada", 84));
 

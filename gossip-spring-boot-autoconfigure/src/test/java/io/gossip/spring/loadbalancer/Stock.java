@@ -9,8 +9,8 @@ import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Rules;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
-import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.Shares;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,7 @@ final class Stock {
   }
 
   static ServiceInstance instance(Member member) {
-    return new GossipServiceInstance(Objects.requireNonNull(GossipInstance.of(member)));
+    return new GossipServiceInstance(Objects.requireNonNull(LaneState.instanceOf(member)));
   }
 
   ServiceInstanceListSupplier list(ServiceInstanceListSupplier fallback) {

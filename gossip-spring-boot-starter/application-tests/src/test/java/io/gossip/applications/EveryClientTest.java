@@ -253,6 +253,10 @@ class EveryClientTest {
       assertThat(service.call("POST", "apple", "Gossip-Lane", "bob").join())
           .isEqualTo(service.answerOf(0));
       assertThat(service.first().headers).contains("gossip-lane");
+      ofAda.mode = Mode.CRASH;
+      assertThat(service.call("GET", "", "Gossip-Lane", "ada").join())
+          .as(service.name)
+          .startsWith("200 " + service.first().id);
     }
   }
 

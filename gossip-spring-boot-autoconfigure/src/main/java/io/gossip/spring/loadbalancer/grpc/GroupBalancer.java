@@ -114,7 +114,11 @@ final class GroupBalancer extends LoadBalancer {
       return;
     }
     Map<String, SubchannelPicker> ofLanes = new HashMap<>();
-    lanes.forEach((name, group) -> ofLanes.put(name, group.picker));
+    lanes.forEach((name, group) -> {
+      if (group.fitness() != Split.Fitness.GONE) {
+        ofLanes.put(name, group.picker);
+      }
+    });
     Map<String, SubchannelPicker> ofVersions = new TreeMap<>();
     versions.forEach((name, group) -> ofVersions.put(name, group.picker));
     Split<SubchannelPicker> split =
