@@ -78,7 +78,7 @@ final class MeterMemory {
 
     private final MeterRegistry registry;
     private final Reports reports = new Reports(NODE);
-    private final GossipMeterBinder binder = new GossipMeterBinder(NODE, reports);
+    private final GossipMeterBinder binder = MeasuredBinder.of(NODE, reports);
     private final ServiceGauges services;
 
     Meters(MeterRegistry registry, Membership view) {

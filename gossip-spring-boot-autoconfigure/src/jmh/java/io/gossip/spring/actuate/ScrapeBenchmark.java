@@ -45,7 +45,7 @@ public class ScrapeBenchmark {
   public void setUp() throws IOException {
     crowded = new CrowdedNode(members);
     Reports reports = new Reports(crowded.node);
-    binder = new GossipMeterBinder(crowded.node, reports);
+    binder = MeasuredBinder.of(crowded.node, reports);
     binder.bindTo(registry);
     events = new GossipEventMeters(crowded.node, true);
     events.bindTo(registry);
@@ -54,7 +54,7 @@ public class ScrapeBenchmark {
   /** Ends the node. */
   @TearDown
   public void tearDown() {
-    events.destroy();
+    events.close();
     crowded.close();
   }
 
