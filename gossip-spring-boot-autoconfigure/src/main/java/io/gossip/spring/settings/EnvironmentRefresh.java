@@ -66,6 +66,10 @@ final class EnvironmentRefresh {
     Map<String, String> settings = binding.settled();
     Map<String, String> tried = binding.refreshKeys.select(settings);
     Set<String> keys = SettingValues.differences(refreshed, tried);
+    Map<String, String> accepted = binding.source.accepted();
+    if (keys.stream().anyMatch(key -> Objects.equals(accepted.get(key), refreshed.get(key)))) {
+      return; // a value has gone back, and what is still due is planned when that has settled
+    }
     Throwable failure = keys.isEmpty() ? null : refresh(tried, keys, isStarting);
     if (failure == null) {
       refreshed = tried;

@@ -147,6 +147,21 @@ class RefreshKeysTest {
     });
   }
 
+  @Test
+  void refusedValueIsNotTriedAgainByARefreshThatWasDueAlready() {
+    refreshing(local(checkedBean()))
+        .run(context -> {
+          SettingsBinding binding = context.getBean(SettingsService.class).binding();
+          synchronized (binding.refresh) { // so that the refresh of the wave comes last
+            settings(context).set("shop.limit", "500");
+            binding.refresh.run(/* isStarting= */ false);
+            binding.refresh.run(/* isStarting= */ false);
+          }
+
+          assertThat(binding.failures.sum()).isOne();
+        });
+  }
+
   @RepeatedTest(4) // the wave of a member is drawn by chance
   void newcomerServesWithTheLastGoodValueWithoutWaitingForItsWave() {
     UnaryOperator<ApplicationContextRunner> shop =
