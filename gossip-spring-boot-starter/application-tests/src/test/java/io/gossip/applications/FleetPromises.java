@@ -143,7 +143,11 @@ record FleetPromises(Ledger ledger) {
   List<String> misroutedSince(long moment, FleetRouting routing) {
     return read(() -> {
       List<String> wrong = new ArrayList<>();
-      List<Life> ofLane = lastReceivers(moment, 10, each -> each.work == Work.LANE);
+      List<Life> ofLane =
+          lastCalls(moment, 10, each -> each.work == Work.LANE && !each.receivers.isEmpty())
+              .stream()
+              .map(each -> each.receivers.getFirst())
+              .toList();
       if (routing.hasLane()
           && (ofLane.size() < 10
               || ofLane.stream().anyMatch(life -> !life.service.equals(Fleet.LANE)))) {
@@ -156,26 +160,37 @@ record FleetPromises(Ledger ledger) {
                   .distinct()
                   .count()
               == 2;
-      List<Life> usual = lastReceivers(moment, 100, each -> each.work != Work.LANE);
-      long ofCanary = usual.stream().filter(life -> life.isCanary).count();
+      // A call that still waits in a full pool may be for either version.
+      List<Request> usual =
+          lastCalls(
+              moment,
+              100,
+              each ->
+                  each.work != Work.LANE
+                      && (!each.receivers.isEmpty() || each.endedAt == Ledger.NEVER));
+      long waiting = usual.stream().filter(each -> each.receivers.isEmpty()).count();
+      long ofCanary =
+          usual.stream()
+              .filter(each -> !each.receivers.isEmpty() && each.receivers.getFirst().isCanary)
+              .count();
       if (routing.percent() > 0
           && hasBothVersions
           && !ledger.hasDamping
-          && (usual.size() < 100 || Math.abs(ofCanary - routing.percent()) > 6)) {
+          && (usual.size() < 100
+              || ofCanary > routing.percent() + 6
+              || ofCanary + waiting < routing.percent() - 6)) {
         wrong.add("version 2 got " + ofCanary + " of the last " + usual.size() + " calls");
       }
       return wrong.stream();
     });
   }
 
-  private List<Life> lastReceivers(long moment, int count, Predicate<Request> kind) {
+  private List<Request> lastCalls(long moment, int count, Predicate<Request> kind) {
     return ledger.requests().stream()
-        .filter(each ->
-            each.beganAt >= moment && each.beganAt != Ledger.NEVER && !each.receivers.isEmpty())
+        .filter(each -> each.beganAt >= moment && each.beganAt != Ledger.NEVER)
         .filter(kind)
         .sorted(Comparator.comparingLong((Request each) -> each.beganAt).reversed())
         .limit(count)
-        .map(each -> each.receivers.getFirst())
         .toList();
   }
 
@@ -335,12 +350,13 @@ record FleetPromises(Ledger ledger) {
   }
 
   /**
-   * Apache's client lets the kernel end a connection after three probes, 5 s apart. Which calls
-   * that meets is chance, so a control shows it for another kind of work.
+   * Apache's client lets the kernel end a connection after three probes, 5 s apart, which a silence
+   * of 10 s can swallow. Which calls that meets is chance, so a control shows it for another kind
+   * of work.
    */
   private boolean wasEndedByKeepalive(Request request) {
-    return String.valueOf(request.failure).contains("java.io.IOException: Connection timed out")
-        && silence(request).compareTo(Duration.ofSeconds(15)) >= 0;
+    return String.valueOf(request.failure).contains("Exception: Connection timed out")
+        && silence(request).compareTo(Duration.ofSeconds(10)) >= 0;
   }
 
   /** The caller hears of a new process a moment after it is ready. */
