@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param applied the number of members whose handles, flags or loggers have the value
  * @param refreshed the number of members that have put the value into their environment, and whose
  *     refresh has ended. Their handles have it too
+ * @param appliedBy the members of both these numbers
  * @param refused those that keep their last good value, or where something keeps the new one from
  *     working
  * @param needRestart members of an earlier version, whose beans read the key only at the start
@@ -36,6 +37,7 @@ public record SettingOutcome(
     int members,
     int applied,
     int refreshed,
+    List<String> appliedBy,
     Map<String, String> refused,
     Map<String, String> needRestart,
     List<String> waiting,
@@ -58,6 +60,7 @@ public record SettingOutcome(
         uses.size(),
         applied - refreshed,
         refreshed,
+        ids(uses, State.APPLIED),
         reasons(uses, State.REFUSED),
         reasons(uses, State.NEEDS_RESTART),
         ids(uses, State.WAITING, State.UNDECIDED),
@@ -68,7 +71,8 @@ public record SettingOutcome(
 
   static SettingOutcome notAsked(String key, @Nullable String value, String warning) {
     return new SettingOutcome(
-        key, value, false, 0, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), warning);
+        key, value, false, 0, 0, 0, List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(),
+        warning);
   }
 
   SettingOutcome withWarning(String text) {
@@ -87,6 +91,7 @@ public record SettingOutcome(
         members,
         applied,
         refreshed,
+        appliedBy,
         refused,
         needRestart,
         waiting,
