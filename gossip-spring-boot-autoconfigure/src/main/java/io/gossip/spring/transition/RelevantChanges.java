@@ -2,6 +2,8 @@ package io.gossip.spring.transition;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -24,9 +26,15 @@ final class RelevantChanges {
     changes.compare("address", AddressText.of(before.address()), AddressText.of(now.address()));
     changes.compare("zone", before.zone(), now.zone());
     if (!before.state().equals(now.state())) {
-      changes.compare(ServiceRecord.read(before), ServiceRecord.read(now));
+      changes.compare(offer(before), offer(now));
     }
     return changes.found.length() == 0 ? null : changes.found.toString();
+  }
+
+  /** Returns the service of a member, in a lane or not. */
+  static @Nullable ServiceRecord offer(Member member) {
+    GossipInstance instance = LaneState.instanceOf(member);
+    return instance == null ? null : instance.service();
   }
 
   private void compare(@Nullable ServiceRecord before, @Nullable ServiceRecord now) {

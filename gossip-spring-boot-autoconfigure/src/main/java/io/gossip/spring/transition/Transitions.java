@@ -88,8 +88,14 @@ public final class Transitions {
   }
 
   private static Transition of(TransitionType type, Member member, String reason, List<String> by) {
+    ServiceRecord offer = RelevantChanges.offer(member);
     return new Transition(
-        type, member.id().value(), member.zone(), ServiceRecord.serviceId(member), reason, by);
+        type,
+        member.id().value(),
+        member.zone(),
+        offer == null ? ServiceRecord.serviceId(member) : offer.serviceId(),
+        reason,
+        by);
   }
 
   private static Transition ofZone(TransitionType type, Member self, String zone, String reason) {
