@@ -22,7 +22,7 @@ server:
   address: 127.0.0.1
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, metrics
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, gossiptraffic, metrics
   endpoint.health.show-details: always
 
 logging:

@@ -19,7 +19,7 @@ server:
   address: 127.0.0.1
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, metrics
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossiptraffic, metrics
   endpoint.health.show-details: always
 
 logging:

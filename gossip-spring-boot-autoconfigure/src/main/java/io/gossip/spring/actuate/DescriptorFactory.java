@@ -17,16 +17,12 @@ import io.gossip.netty.Signing;
 import io.gossip.spring.actuate.explain.NotCalled;
 import io.gossip.spring.keys.MemberKeys;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import io.gossip.spring.loadbalancer.calls.QuarantinedInstance;
 import io.gossip.spring.loadbalancer.damping.FlapScore;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
-import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
-import io.gossip.spring.service.LaneState;
 import io.gossip.spring.service.OutsideDirectory;
-import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceDirectory;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -35,7 +31,7 @@ import io.gossip.swim.SwimReport.MemberReport;
 import io.gossip.swim.SwimReport.SeedReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the report of a node into what the endpoint returns. */
 final class DescriptorFactory {
+
+  private static final int MAX_TROUBLED = 5;
 
   private final Instant now;
   private final Instant reportedAt;
@@ -91,64 +89,64 @@ final class DescriptorFactory {
       MemberQuery query,
       @Nullable List<TrailEntry> trail) {
     Membership view = report.view();
-    List<MemberReport> selected =
-        report.swim().members().stream().filter(member -> query.selects(member.member())).toList();
-    int shown = Math.min(query.limit(), selected.size());
+    SwimReport swim = report.swim();
+    List<GossipDescriptor.Problem> problems = explanations.problems().get();
+    OutsideDirectory outside = services.outside();
+    Selection selected = Selection.of(swim, reportedAt, outside, problems, explanations, query);
     List<GossipDescriptor.Zone> zones = zones(view);
     ServiceDirectory members = services.peek();
-    OutsideDirectory outside = services.outside();
     Set<String> names = outside.servicesWith(members);
     Map<String, Integer> counts = new TreeMap<>();
-    names.stream()
-        .limit(GossipDescriptor.MAX_GROUPS)
+    first(names)
         .forEach(id -> counts.put(id, members.instances(id).size() + outside.instances(id).size()));
-    // Dead members are listed for an hour, and must not use up the room for the others.
-    List<NotCalled> notCalled =
-        explanations.reasons().all(report.swim()).stream()
-            .sorted(Comparator.comparing(each -> each.reason() == Avoidance.DEPARTED))
-            .toList();
-    List<CalledInstance> calls = explanations.calls().get();
     return new GossipDescriptor(
         report.cluster(),
         view.self().id().value(),
-        report.swim().phase().name(),
-        explanations.problems().get().stream()
-            .map(each ->
-                new GossipDescriptor.Problem(
-                    each.kind().name(), each.member().value(), each.description(), each.remedy()))
-            .toList(),
+        swim.phase().name(),
+        now,
+        problems,
         report.protocolVersion(),
         view.version(),
-        report.swim().agreeing(),
+        swim.agreeing(),
         local(report, local),
         security(),
-        report.swim().seeds().stream().map(this::seed).toList(),
+        swim.seeds().stream().map(this::seed).toList(),
         counts(view::count),
-        zones.stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
-        report.swim().unreachableZones().stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
-        selected.subList(0, shown).stream()
-            .map(each -> member(each, report.swim().unreachableZones(), trail))
+        first(zones),
+        first(swim.unreachableZones()),
+        selected.members().stream()
+            .limit(query.limit())
+            .map(each -> member(each, swim.unreachableZones(), trail))
             .toList(),
         counts,
-        notCalled.stream()
-            .limit(GossipDescriptor.MAX_GROUPS)
+        first(selected.services()),
+        selected.troubledServices().stream().limit(MAX_TROUBLED).toList(),
+        first(selected.notCalled()).stream()
             .collect(Collectors.groupingBy(NotCalled::service, TreeMap::new, Collectors.toList())),
         new GossipDescriptor.Omitted(
-            selected.size() - shown,
-            Math.max(0, zones.size() - GossipDescriptor.MAX_GROUPS),
-            names.size() - counts.size(),
-            Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS),
-            Math.max(0, calls.size() - GossipDescriptor.MAX_GROUPS),
-            Math.max(0, outside.all().size() - GossipDescriptor.MAX_GROUPS)),
-        convergence(report.swim().convergence()),
-        lastMinute(report.swim().lastMinute()),
+            Math.max(0, selected.members().size() - query.limit()),
+            rest(zones),
+            rest(names),
+            rest(selected.services()),
+            Math.max(0, selected.troubledServices().size() - MAX_TROUBLED),
+            rest(selected.notCalled()),
+            rest(selected.calls()),
+            rest(selected.outside())),
+        convergence(swim.convergence()),
+        lastMinute(swim.lastMinute()),
         explanations.messages().get(),
-        calls.stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
-        outside.all().stream()
-            .sorted(Comparator.comparing(OutsideInstance::isRoutable))
-            .limit(GossipDescriptor.MAX_GROUPS)
+        first(selected.calls()),
+        first(selected.outside()).stream()
             .map(each -> InstanceDescriptor.of(each, values))
             .toList());
+  }
+
+  private static <T> List<T> first(Collection<T> all) {
+    return all.stream().limit(GossipDescriptor.MAX_GROUPS).toList();
+  }
+
+  private static int rest(Collection<?> all) {
+    return Math.max(0, all.size() - GossipDescriptor.MAX_GROUPS);
   }
 
   private GossipDescriptor.Convergence convergence(SwimReport.Convergence convergence) {
@@ -276,7 +274,8 @@ final class DescriptorFactory {
   GossipDescriptor.Member member(
       MemberReport report, List<String> unreachableZones, @Nullable List<TrailEntry> trail) {
     Member member = report.member();
-    GossipInstance instance = LaneState.instanceOf(member);
+    GossipInstance instance = explanations.reasons().instance(member);
+    NotCalled notCalled = explanations.reasons().of(report, unreachableZones);
     ServiceRecord service = instance == null ? null : instance.service();
     FlapScores scores = explanations.scores();
     QuarantinedInstance quarantine = quarantined.get(member.identity());
@@ -289,7 +288,11 @@ final class DescriptorFactory {
         zone(member.zone()),
         member.status().name(),
         service == null ? null : service.status().name(),
+        notCalled == null ? null : notCalled.reason(),
         explanations.reasons().because(report, unreachableZones),
+        instance == null || notCalled != null
+            ? null
+            : explanations.reasons().errorOfFailing(instance),
         Instant.ofEpochMilli(member.generation()),
         Integer.toUnsignedLong(member.incarnation()),
         ago(report.since()),
@@ -303,7 +306,7 @@ final class DescriptorFactory {
         score == null ? null : Math.round(score.score()),
         dampedFor == null ? null : now.plus(dampedFor),
         quarantinedFor == null ? null : now.plus(quarantinedFor),
-        service == null ? null : service(service, member.zone()));
+        instance == null ? null : service(instance));
   }
 
   private GossipDescriptor.Trail entry(TrailEntry entry) {
@@ -320,14 +323,16 @@ final class DescriptorFactory {
         entry.detail());
   }
 
-  private GossipDescriptor.Service service(ServiceRecord service, String zone) {
+  private GossipDescriptor.Service service(GossipInstance instance) {
+    ServiceRecord service = instance.service();
     return new GossipDescriptor.Service(
         service.serviceId(),
         service.instanceId(),
         service.port() > 0 ? service.uri().toString() : null,
-        zone(zone),
+        zone(instance.zone()),
         service.weight(),
         service.version(),
+        instance.lane(),
         service.ports(),
         values.metadata(service.metadata()));
   }

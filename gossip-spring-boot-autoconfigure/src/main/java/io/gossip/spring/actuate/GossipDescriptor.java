@@ -1,7 +1,9 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.actuate.explain.NotCalled;
 import io.gossip.spring.loadbalancer.calls.CalledInstance;
+import io.gossip.spring.service.Avoidance;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param cluster name of the cluster
  * @param self id of this node
  * @param state phase of this node, such as JOINED
+ * @param time the time of this answer, by the clock of this node
  * @param problems what is wrong in this application, the most serious first
  * @param protocolVersion newest protocol version that it supports
  * @param viewVersion version of its view
@@ -27,6 +30,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *     #MAX_GROUPS}
  * @param members the requested members, ordered by id, up to the requested limit
  * @param services number of instances that can be called, by service, at most {@value #MAX_GROUPS}
+ * @param serviceSummaries the requested services, those in the worst condition first, at most
+ *     {@value #MAX_GROUPS}
+ * @param troubledServices the first of all services that are failing, unavailable or degraded,
+ *     whatever was requested
  * @param notCalled instances that this application does not call, by service, at most {@value
  *     #MAX_GROUPS}
  * @param omitted how many more members, zones and services there are
@@ -41,6 +48,7 @@ public record GossipDescriptor(
     String cluster,
     String self,
     String state,
+    Instant time,
     List<Problem> problems,
     int protocolVersion,
     long viewVersion,
@@ -53,6 +61,8 @@ public record GossipDescriptor(
     List<String> unreachableZones,
     List<Member> members,
     Map<String, Integer> services,
+    List<ServiceSummary> serviceSummaries,
+    List<ServiceSummary> troubledServices,
     Map<String, List<NotCalled>> notCalled,
     Omitted omitted,
     Convergence convergence,
@@ -73,10 +83,26 @@ public record GossipDescriptor(
    *
    * @param kind the kind of problem, such as NETWORK_CUT
    * @param member id of the member concerned
+   * @param since when it was first reported
    * @param description what was observed
    * @param remedy what to do
    */
-  public record Problem(String kind, String member, String description, String remedy) {}
+  public record Problem(
+      String kind, String member, Instant since, String description, String remedy) {
+
+    /** Describes the present problems of an application. */
+    public static List<Problem> allOf(ApplicationProblems problems) {
+      return problems.current().stream()
+          .map(each ->
+              new Problem(
+                  each.kind().name(),
+                  each.member().value(),
+                  problems.startOf(each),
+                  each.description(),
+                  each.remedy()))
+          .toList();
+    }
+  }
 
   /**
    * How many members have the same view, and how changes of this node's state spread.
@@ -264,12 +290,21 @@ public record GossipDescriptor(
    * @param members requested members
    * @param zones zones
    * @param services services
+   * @param serviceSummaries requested services
+   * @param troubledServices services that are failing, unavailable or degraded
    * @param notCalled instances that are not called
    * @param calls instances that were called
    * @param outside instances that have registered from outside
    */
   public record Omitted(
-      int members, int zones, int services, int notCalled, int calls, int outside) {}
+      int members,
+      int zones,
+      int services,
+      int serviceSummaries,
+      int troubledServices,
+      int notCalled,
+      int calls,
+      int outside) {}
 
   /**
    * A member.
@@ -279,7 +314,9 @@ public record GossipDescriptor(
    * @param zone zone that it runs in; {@code null} for none
    * @param state its status in the view
    * @param status status of its service; {@code null} if it offers none
+   * @param notCalledReason the kind of reason, if it has an instance that is not called
    * @param notCalledBecause why this application does not call it; {@code null} if it does
+   * @param callsFailWith its last error, if the calls of this application fail and still go to it
    * @param generation start time of its process
    * @param incarnation number that it raises to refute what others say about it
    * @param since when this node gave it its present state
@@ -304,7 +341,9 @@ public record GossipDescriptor(
       @Nullable String zone,
       String state,
       @Nullable String status,
+      @Nullable Avoidance notCalledReason,
       @Nullable String notCalledBecause,
+      @Nullable String callsFailWith,
       Instant generation,
       long incarnation,
       @Nullable Instant since,
@@ -330,6 +369,7 @@ public record GossipDescriptor(
    * @param zone zone of the member; {@code null} for none
    * @param weight its share of the calls
    * @param version version of the application
+   * @param lane the lane whose requests alone it gets
    * @param ports further ports
    * @param metadata further metadata
    */
@@ -340,6 +380,7 @@ public record GossipDescriptor(
       @Nullable String zone,
       int weight,
       @Nullable String version,
+      @Nullable String lane,
       Map<String, Integer> ports,
       Map<String, String> metadata) {}
 }

@@ -73,6 +73,10 @@ public final class GossipEndpoint {
    *     FAILED
    * @param member only the member with this id, with its evidence trail. An id may have characters
    *     that servers refuse in a path
+   * @param service only this service and its instances
+   * @param search only the members, instances and services that have all these words in a name,
+   *     address, port, version, lane, zone or status
+   * @param order {@code id}, or {@code trouble} to begin with the members that are not called
    * @param limit greatest number of members, 100 if not given: a large cluster has thousands
    */
   @ReadOperation
@@ -81,11 +85,22 @@ public final class GossipEndpoint {
       @Nullable String zone,
       @Nullable String state,
       @Nullable String member,
+      @Nullable String service,
+      @Nullable String search,
+      @Nullable String order,
       @Nullable String limit,
       SecurityContext security) {
     MemberQuery query;
     try {
-      query = MemberQuery.of(zone, MemberQuery.state(state), member, MemberQuery.limit(limit));
+      query =
+          new MemberQuery(
+              zone,
+              MemberQuery.state(state),
+              member,
+              service,
+              Search.of(search),
+              MemberQuery.isTroubleFirst(order),
+              MemberQuery.limit(limit));
     } catch (IllegalArgumentException e) {
       return PlainText.refuse(e.getMessage());
     }

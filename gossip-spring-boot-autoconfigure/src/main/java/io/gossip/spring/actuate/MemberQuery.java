@@ -2,6 +2,8 @@ package io.gossip.spring.actuate;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.OutsideInstance;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param zone only members of this zone, "" for those without a zone; {@code null} for any
  * @param state only members with this status; {@code null} for any
  * @param member only the member with this id; {@code null} for any
+ * @param service only the instances of this service; {@code null} for any member
+ * @param isTroubleFirst whether the members that need a look come first
  * @param limit greatest number of members
  */
 record MemberQuery(
-    @Nullable String zone, @Nullable MemberStatus state, @Nullable String member, int limit) {
+    @Nullable String zone,
+    @Nullable MemberStatus state,
+    @Nullable String member,
+    @Nullable String service,
+    Search search,
+    boolean isTroubleFirst,
+    int limit) {
 
   /** Number of members that are returned if the request gives no limit. */
   static final int DEFAULT_LIMIT = 100;
@@ -43,34 +53,55 @@ record MemberQuery(
   }
 
   /**
-   * Returns the number that a text gives; {@code null} without a text.
+   * Returns the number that a text gives, and 0 for a negative one.
    *
    * @throws IllegalArgumentException if it is not a number
    */
-  static @Nullable Integer limit(@Nullable String text) {
+  static int limit(@Nullable String text) {
     if (text == null || text.isBlank()) {
-      return null;
+      return DEFAULT_LIMIT;
     }
     try {
-      return Integer.valueOf(text.strip());
+      return Math.max(0, Integer.parseInt(text.strip()));
     } catch (NumberFormatException e) {
       throw EventQuery.invalidFilter(
           "limit", "be a number from 0 to " + Integer.MAX_VALUE, text, e);
     }
   }
 
-  /** Returns the query of a request. */
-  static MemberQuery of(
-      @Nullable String zone,
-      @Nullable MemberStatus state,
-      @Nullable String member,
-      @Nullable Integer limit) {
-    return new MemberQuery(zone, state, member, limit == null ? DEFAULT_LIMIT : Math.max(0, limit));
+  /**
+   * Returns whether a text asks for the order {@code trouble}.
+   *
+   * @throws IllegalArgumentException if there is no such order
+   */
+  static boolean isTroubleFirst(@Nullable String order) {
+    return switch (order == null ? "" : order.strip().toLowerCase(Locale.ROOT)) {
+      case "", "id" -> false;
+      case "trouble" -> true;
+      default ->
+          throw EventQuery.invalidFilter("order", "be id or trouble", String.valueOf(order), null);
+    };
   }
 
-  boolean selects(Member candidate) {
+  boolean selects(Member candidate, @Nullable GossipInstance instance) {
     return (zone == null || zone.equals(candidate.zone()))
         && (state == null || state == candidate.status())
-        && (member == null || member.equals(candidate.id().value()));
+        && (member == null || member.equals(candidate.id().value()))
+        && (service == null || (instance != null && isAbout(instance.service().serviceId())))
+        && search.finds(candidate, instance);
+  }
+
+  boolean selects(OutsideInstance candidate) {
+    return isAbout(candidate.service().serviceId()) && search.finds(candidate);
+  }
+
+  /** Returns whether it asks for a service as a whole, whatever instances that has. */
+  boolean selectsService(String name) {
+    return zone == null && state == null && member == null && isAbout(name) && search.finds(name);
+  }
+
+  /** Returns whether it names no other service than this one. */
+  boolean isAbout(String name) {
+    return service == null || service.equalsIgnoreCase(name);
   }
 }

@@ -2,12 +2,10 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.actuate.GossipEndpoint;
-import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.dashboard.DashboardEndpoint;
 import io.gossip.spring.actuate.dashboard.DashboardExposure;
 import io.gossip.spring.actuate.dashboard.DashboardNotice;
 import io.gossip.spring.actuate.dashboard.ReactiveHeaders;
-import io.gossip.spring.actuate.dashboard.ViewChanges;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -19,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.reactive.DispatcherHandler;
@@ -28,8 +25,8 @@ import org.springframework.web.servlet.DispatcherServlet;
 /**
  * The dashboard {@code /actuator/gossipdashboard}, if {@code gossip.dashboard.enabled} is set and
  * the endpoint {@code gossip} is available. It needs endpoints that Spring Boot serves with Spring
- * MVC or WebFlux, because each of them has its own way to stream. It is not available with Jersey,
- * even if the classes of Spring MVC are present.
+ * MVC or WebFlux, because each of them has its own way to set headers. It is not available with
+ * Jersey, even if the classes of Spring MVC are present.
  */
 @AutoConfiguration(
     after = GossipAutoConfiguration.class,
@@ -43,10 +40,10 @@ public final class GossipDashboardAutoConfiguration {
   DashboardNotice gossipDashboardNotice(
       ObjectProvider<WebEndpointsSupplier> endpoints,
       ObjectProvider<PathMappedEndpoints> paths,
-      ObjectProvider<ViewChanges> signals,
+      ObjectProvider<DashboardExposure> exposure,
       ObjectProvider<DashboardEndpoint> dashboard) {
     return new DashboardNotice(
-        endpoints, paths, signals.getIfAvailable() != null, dashboard.getIfAvailable() != null);
+        endpoints, paths, exposure.getIfAvailable() != null, dashboard.getIfAvailable() != null);
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -59,12 +56,6 @@ public final class GossipDashboardAutoConfiguration {
       return new DashboardExposure();
     }
 
-    @Bean
-    ViewChanges gossipDashboardSignals(
-        GossipNode node, Reports reports, ApplicationContext context) {
-      return new ViewChanges(node, reports::markOutdated, context);
-    }
-
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     @ConditionalOnClass(
@@ -74,9 +65,8 @@ public final class GossipDashboardAutoConfiguration {
     static class ServletConfiguration {
 
       @Bean
-      DashboardEndpoint gossipDashboardEndpoint(
-          ViewChanges signals, ObjectProvider<PathMappedEndpoints> paths) {
-        return DashboardEndpoint.servlet(signals, paths::getObject);
+      DashboardEndpoint gossipDashboardEndpoint(ObjectProvider<PathMappedEndpoints> paths) {
+        return DashboardEndpoint.servlet(paths::getObject);
       }
     }
 
@@ -89,9 +79,8 @@ public final class GossipDashboardAutoConfiguration {
     static class ReactiveConfiguration {
 
       @Bean
-      DashboardEndpoint gossipDashboardEndpoint(
-          ViewChanges signals, ObjectProvider<PathMappedEndpoints> paths) {
-        return DashboardEndpoint.reactive(signals, paths::getObject);
+      DashboardEndpoint gossipDashboardEndpoint(ObjectProvider<PathMappedEndpoints> paths) {
+        return DashboardEndpoint.reactive(paths::getObject);
       }
 
       @Bean

@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.Explanations;
+import io.gossip.spring.actuate.GossipDescriptor;
 import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
 import io.gossip.spring.actuate.GossipInstancesEndpoint;
@@ -19,7 +20,7 @@ import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.GossipServices;
-import java.util.List;
+import io.gossip.spring.service.Shares;
 import java.util.Locale;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -58,8 +59,6 @@ public final class GossipEndpointAutoConfiguration {
       ObjectProvider<CallTable> calls,
       ApplicationContext context) {
 
-    CallTable table = calls.getIfAvailable();
-
     return new GossipEndpoint(
         node,
         reports,
@@ -67,11 +66,12 @@ public final class GossipEndpointAutoConfiguration {
         leaving,
         services,
         new Explanations(
-            problems::current,
+            () -> GossipDescriptor.Problem.allOf(problems),
             problems.reasons(),
             scores.getIfAvailable(),
             messages.getIfAvailable(() -> MessageCounts.Source.NONE)::counts,
-            table == null ? List::of : table::called),
+            calls.getIfAvailable(),
+            context.getBeanProvider(Shares.Source.class).getIfAvailable(() -> Shares.Source.NONE)),
         certificate.getIfAvailable(),
         ShownValues.at("gossip", context));
   }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -108,6 +109,12 @@ public final class InstanceChoices implements CallerChoice {
       }
     }
     return avoided;
+  }
+
+  @Override
+  public Map<String, Integer> countOthers() {
+    return instances.ofOtherRegistries().entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().size()));
   }
 
   @Override

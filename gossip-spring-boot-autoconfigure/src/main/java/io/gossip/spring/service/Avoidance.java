@@ -27,7 +27,9 @@ public enum Avoidance {
   /** Its member is suspected, alone or with its whole zone. */
   SUSPECTED,
   /** It has failed and returned often. */
-  FLAPPING;
+  FLAPPING,
+  /** The least busy choice prefers other instances, and gives it only trial calls. */
+  PASSED_OVER;
 
   /** Returns why no application calls this instance; {@code null} if it can be called. */
   public static @Nullable Avoidance byAllCallers(GossipInstance instance) {

@@ -5,6 +5,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Says which instances this application does not call: with its load balancer, or without one. */
@@ -38,6 +39,11 @@ public interface CallerChoice {
   /** Returns the instances of other registries that are not called. */
   default List<OtherInstance> avoidedOthers() {
     return List.of();
+  }
+
+  /** Returns how many instances only other registries list, for each service that is called. */
+  default Map<String, Integer> countOthers() {
+    return Map.of();
   }
 
   /** Returns whether a member is {@link Avoidance#UNLISTED}. */

@@ -277,6 +277,11 @@ public record ServiceRecord(
     return port > 0 || !ports.isEmpty();
   }
 
+  /** Returns the version, which an outside instance has among its metadata. */
+  public @Nullable String announcedVersion() {
+    return version != null ? version : metadata.get("version");
+  }
+
   /** Returns the URI at which the instance is called. */
   public URI uri() {
     return URI.create(scheme + "://" + AddressText.of(host, port));

@@ -223,7 +223,10 @@ public final class GossipTrafficEndpoint {
   private @Nullable String whyUnknown(String service, String version) {
     List<ServiceRecord> offers = offersOf(service);
     Set<String> versions = new TreeSet<>();
-    offers.stream().map(TrafficReport::versionOf).filter(Objects::nonNull).forEach(versions::add);
+    offers.stream()
+        .map(ServiceRecord::announcedVersion)
+        .filter(Objects::nonNull)
+        .forEach(versions::add);
     if (offers.isEmpty()) {
       return noSuchService(service);
     }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Describes the versions of services, with their shares and this application's calls. */
 final class TrafficReport {
 
-  private static final VersionCalls.Figures NO_CALLS = new VersionCalls.Figures(0, 0, null, null);
-
   private record Key(@Nullable String version, @Nullable String lane) {}
 
   private static final Comparator<Key> BY_LANE_AND_VERSION =
@@ -68,8 +66,8 @@ final class TrafficReport {
     services
         .outside()
         .instances(service)
-        .forEach(
-            each -> instances.merge(new Key(versionOf(each.service()), null), 1, Integer::sum));
+        .forEach(each ->
+            instances.merge(new Key(each.service().announcedVersion(), null), 1, Integer::sum));
     Map<Key, VersionCalls> counted = new TreeMap<>(BY_LANE_AND_VERSION);
     if (called != null) {
       called.versions().forEach(each -> counted.put(new Key(each.version(), each.lane()), each));
@@ -78,7 +76,9 @@ final class TrafficReport {
     List<TrafficDescriptor.Version> versions = new ArrayList<>();
     instances.forEach((key, count) -> {
       VersionCalls own =
-          counted.getOrDefault(key, new VersionCalls(null, null, NO_CALLS, NO_CALLS));
+          counted.getOrDefault(
+              key,
+              new VersionCalls(null, null, VersionCalls.Figures.NONE, VersionCalls.Figures.NONE));
       versions.add(
           new TrafficDescriptor.Version(
               key.version,
@@ -92,10 +92,5 @@ final class TrafficReport {
     });
     return new TrafficDescriptor(
         service, percents, versions, called == null ? List.of() : called.lastFailures());
-  }
-
-  /** An outside instance has its version among its metadata. */
-  static @Nullable String versionOf(ServiceRecord offer) {
-    return offer.version() != null ? offer.version() : offer.metadata().get("version");
   }
 }

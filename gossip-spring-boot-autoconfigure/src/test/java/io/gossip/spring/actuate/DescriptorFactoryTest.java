@@ -1,6 +1,7 @@
 package io.gossip.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
@@ -19,6 +20,7 @@ import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
+import io.gossip.spring.service.Shares;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.MemberReport;
 import java.net.InetSocketAddress;
@@ -109,15 +111,52 @@ class DescriptorFactoryTest {
         .isBetween(NOW.plus(Duration.ofMinutes(9)), NOW.plus(Duration.ofMinutes(10)));
   }
 
+  @Test
+  void aSearchNeedsAllItsWordsAndSumsUpTheWholeServiceOfWhatItFinds() {
+    GossipDescriptor answer =
+        describe(
+            new MemberQuery(null, null, null, null, Search.of(" M-0599  suspect "), false, 100));
+
+    assertThat(answer.members())
+        .extracting(GossipDescriptor.Member::nodeId)
+        .containsExactly("m-05997", "m-05998", "m-05999");
+    assertThat(answer.serviceSummaries())
+        .extracting(ServiceSummary::name, ServiceSummary::instances)
+        .containsExactly(tuple("stock", MEMBERS));
+    assertThat(
+            describe(
+                    new MemberQuery(
+                        null, null, null, null, Search.of("m-0599 nowhere"), false, 100))
+                .serviceSummaries())
+        .isEmpty();
+  }
+
+  @Test
+  void theOrderOfTroubleBeginsWithTheSuspects() {
+    assertThat(
+            describe(new MemberQuery(null, null, null, "STOCK", Search.of(null), true, 601))
+                .members())
+        .extracting(GossipDescriptor.Member::state)
+        .startsWith("SUSPECT")
+        .containsOnlyOnce("ALIVE")
+        .endsWith("ALIVE");
+  }
+
+  private GossipDescriptor describe(MemberQuery query) {
+    return factory().describe(report(), local(), new GossipServices(() -> view, true), query, null);
+  }
+
   private GossipDescriptor describe(
       @Nullable String zone, @Nullable MemberStatus state, @Nullable Integer limit) {
-    return factory()
-        .describe(
-            report(),
-            local(),
-            new GossipServices(() -> view, true),
-            MemberQuery.of(zone, state, null, limit),
-            null);
+    return describe(
+        new MemberQuery(
+            zone,
+            state,
+            null,
+            null,
+            Search.of(null),
+            false,
+            MemberQuery.limit(limit == null ? null : limit.toString())));
   }
 
   private DescriptorFactory factory() {
@@ -131,7 +170,8 @@ class DescriptorFactoryTest {
         NOW,
         none,
         null,
-        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of),
+        new Explanations(
+            List::of, reasons, scores, MessageCounts.Source.NONE::counts, null, Shares.Source.NONE),
         new ShownValues(true, new Sanitizer()));
   }
 

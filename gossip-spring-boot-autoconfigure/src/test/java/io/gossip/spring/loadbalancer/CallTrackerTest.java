@@ -66,7 +66,7 @@ class CallTrackerTest {
     fail(new SocketException("Connection reset"));
     stock.now.set(60_000_000_000L);
     assertThat(stock.table.called())
-        .containsExactly(new CalledInstance("stock", "a", 1, 1, 0, 0, 1000.0, 0.0));
+        .containsExactly(new CalledInstance("stock", "a", 1, 1, 0, 0, null, 0.0));
   }
 
   @ParameterizedTest

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.MimeType;
 import org.springframework.web.util.HtmlUtils;
@@ -16,6 +18,7 @@ final class Assets {
 
   static final String PAGE = "index.html";
 
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final MimeType CSS = new MimeType("text", "css", StandardCharsets.UTF_8);
   private static final MimeType SCRIPT = new MimeType("text", "javascript", StandardCharsets.UTF_8);
 
@@ -25,13 +28,18 @@ final class Assets {
           "dashboard.css",
           "main.js",
           "api.js",
-          "charts.js",
+          "commands.js",
           "dom.js",
-          "lists.js",
+          "history.js",
           "map.js",
           "member.js",
-          "shared.js",
-          "timeline.js",
+          "members.js",
+          "node.js",
+          "route.js",
+          "services.js",
+          "settings.js",
+          "verdict.js",
+          "widgets.js",
           "words.js");
 
   private final Map<String, byte[]> files = new LinkedHashMap<>();
@@ -53,14 +61,26 @@ final class Assets {
     }
   }
 
-  /** Returns the page, with the paths of its files and of the endpoints filled in. */
-  byte[] page(Paths paths) {
-    return page.replace("{assets}", HtmlUtils.htmlEscape(paths.assets()))
-        .replace("{gossip}", HtmlUtils.htmlEscape(paths.relativePath("gossip")))
-        .replace("{events}", HtmlUtils.htmlEscape(paths.relativePath("gossipevents")))
-        .replace("{numbers}", HtmlUtils.htmlEscape(paths.ifExposed("gossipnumbers")))
-        .replace("{settings}", HtmlUtils.htmlEscape(paths.ifExposed("gossipsettings")))
-        .replace("{revocations}", HtmlUtils.htmlEscape(paths.ifExposed("gossiprevocations")))
+  /**
+   * Returns the page, with the paths of its files and of the endpoints filled in. They are
+   * relative, so that they hold below any prefix.
+   *
+   * @param hasSlash whether the path of the request ends with a slash
+   */
+  byte[] page(Paths paths, boolean hasSlash) {
+    String up = hasSlash ? "../" : "";
+    return PLACEHOLDER
+        .matcher(page)
+        .replaceAll(found -> {
+          String name = found.group(1);
+          String text =
+              switch (name) {
+                case "assets" -> up + paths.assets();
+                case "exposed" -> String.join(" ", paths.exposed());
+                default -> up + paths.relativePath(name);
+              };
+          return Matcher.quoteReplacement(HtmlUtils.htmlEscape(text));
+        })
         .getBytes(StandardCharsets.UTF_8);
   }
 

@@ -1,8 +1,10 @@
 package io.gossip.spring.actuate.dashboard;
 
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.ExposableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 
 /**
@@ -38,10 +40,14 @@ record Paths(Supplier<PathMappedEndpoints> endpoints) {
   }
 
   /**
-   * Returns {@link #relativePath}; empty if the endpoint is closed, so that the page does not ask.
+   * Returns the ids of the starter's endpoints that are exposed, so that the page asks no other.
    */
-  String ifExposed(String id) {
-    return endpoints.get().getRootPath(EndpointId.of(id)) == null ? "" : relativePath(id);
+  List<String> exposed() {
+    return endpoints.get().stream()
+        .filter(ExposableEndpoint.class::isInstance)
+        .map(each -> ((ExposableEndpoint<?>) each).getEndpointId().toString())
+        .filter(id -> id.startsWith("gossip"))
+        .toList();
   }
 
   /**

@@ -12,6 +12,7 @@ import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.support.tasks.BackgroundLifecycle;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +41,7 @@ public final class ApplicationProblems extends BackgroundLifecycle {
   private final @Nullable GossipEventPublisher publisher;
   private final List<ProblemSource> sources;
   private final ProblemLog problemLog = new ProblemLog();
+  private final ProblemStarts starts = new ProblemStarts();
   private final NotCalledLog notCalledLog = new NotCalledLog(this::isSuspected);
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private volatile List<Problem> own = List.of();
@@ -77,6 +79,11 @@ public final class ApplicationProblems extends BackgroundLifecycle {
         .toList();
   }
 
+  /** Returns when a present problem was first reported. */
+  public Instant startOf(Problem problem) {
+    return starts.note(Instant.now(), problem);
+  }
+
   /** Returns why instances are not called. */
   public CallReasons reasons() {
     return reasons;
@@ -96,8 +103,10 @@ public final class ApplicationProblems extends BackgroundLifecycle {
                 sources.stream().map(each -> each.problem(node.id())))
             .filter(Objects::nonNull)
             .toList();
-    problemLog.update(
-        now, node.id(), Stream.concat(own.stream(), problemsOfCalls().stream()).toList());
+    List<Problem> ofApplication = Stream.concat(own.stream(), problemsOfCalls().stream()).toList();
+    problemLog.update(now, node.id(), ofApplication);
+    starts.update(
+        Instant.now(), Stream.concat(node.problems().stream(), ofApplication.stream()).toList());
     logInstances();
     observers.forEach(Runnable::run);
   }

@@ -9,6 +9,7 @@ import io.gossip.membership.Problem;
 import io.gossip.spring.lane.Lane;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.QuarantinedInstance;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.damping.FlapScore;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.Avoidance;
@@ -27,8 +28,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts into words why an instance is not called: for the endpoint, the dashboard and the log. */
@@ -65,6 +68,16 @@ public final class CallReasons {
 
   /** Returns the instances that are not called, without those whose member has left on purpose. */
   public List<NotCalled> all(SwimReport report) {
+    return Stream.concat(ofMembers(report).stream(), ofOthers().stream()).toList();
+  }
+
+  /** Returns those of {@link #all} that are no members. */
+  public List<NotCalled> ofOthers() {
+    return choice.avoidedOthers().stream().map(this::of).toList();
+  }
+
+  /** Returns those of {@link #all} that are members. */
+  public List<NotCalled> ofMembers(SwimReport report) {
     List<NotCalled> all = new ArrayList<>();
     for (MemberReport member : report.members()) {
       NotCalled found =
@@ -75,8 +88,13 @@ public final class CallReasons {
         all.add(found);
       }
     }
-    choice.avoidedOthers().forEach(other -> all.add(of(other)));
+
     return all;
+  }
+
+  /** Returns how many instances only other registries list, by service. */
+  public Map<String, Integer> countOthers() {
+    return choice.countOthers();
   }
 
   /** Returns whether a {@link NotCalled#member} still has an instance. */
@@ -160,18 +178,26 @@ public final class CallReasons {
     return failingFor != null && silence != null && silence.compareTo(failingFor) < 0;
   }
 
-  private @Nullable GossipInstance instance(Member member) {
+  /** Returns the instance that a member offers or has offered; {@code null} for none. */
+  public @Nullable GossipInstance instance(Member member) {
     GossipInstance known = services.peek().of(member.id());
     return known != null && known.member().equals(member) ? known : LaneState.instanceOf(member);
   }
 
-  private @Nullable NotCalled of(MemberReport report, List<String> unreachableZones) {
+  /**
+   * Returns why the instance of a member is not called; {@code null} if it is, or there is none.
+   */
+  public @Nullable NotCalled of(MemberReport report, List<String> unreachableZones) {
     Member member = report.member();
     GossipInstance instance = instance(member);
-    Avoidance reason = instance == null ? null : choice.whyAvoided(instance);
-    if (instance == null || reason == null) {
+    if (instance == null) {
       return null;
     }
+    Avoidance reason = choice.whyAvoided(instance);
+    if (reason == null && whyPassedOver(instance) == null) {
+      return null;
+    }
+    reason = Objects.requireNonNullElse(reason, Avoidance.PASSED_OVER);
     if (reason == Avoidance.QUARANTINED && instance.isSuspect() && !choice.includesSuspects()) {
       reason = Avoidance.SUSPECTED; // which is why the call failed
     }
@@ -200,6 +226,9 @@ public final class CallReasons {
           case QUARANTINED, CLOSED -> failedCall(member.identity());
           case SUSPECTED -> suspicion(report, unreachableZones);
           case FLAPPING -> flapping(member.id());
+          case PASSED_OVER ->
+              Objects.requireNonNullElse(whyPassedOver(instance), "the others are less busy")
+                  + "; least-busy gives it only trial calls";
         };
     return new NotCalled(
         service.serviceId(),
@@ -225,6 +254,19 @@ public final class CallReasons {
         other.uri().toString(),
         other.reason(),
         because);
+  }
+
+  /**
+   * Returns the last error of an instance that fails and is still called; otherwise {@code null}.
+   */
+  public @Nullable String errorOfFailing(GossipInstance instance) {
+    ServiceCalls called = calls == null ? null : calls.find(instance.service().serviceId());
+    return called == null ? null : called.errorOfFailing(instance.member().identity());
+  }
+
+  private @Nullable String whyPassedOver(GossipInstance instance) {
+    ServiceCalls called = calls == null ? null : calls.find(instance.service().serviceId());
+    return called == null ? null : called.whyPassedOver(instance.member().identity());
   }
 
   private static String departure(MemberReport report) {

@@ -93,6 +93,7 @@ final class NotCalledLog {
     boolean isOrdinary =
         instance.reason() == Avoidance.DEPARTED
             || instance.reason() == Avoidance.SELF
+            || instance.reason() == Avoidance.PASSED_OVER
             || ORDINARY.contains(instance.because());
     Level level = isOrdinary ? Level.DEBUG : Level.INFO;
     entries.put(

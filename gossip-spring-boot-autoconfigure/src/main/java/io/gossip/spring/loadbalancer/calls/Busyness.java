@@ -21,6 +21,9 @@ final class Busyness {
   /** An instance that always loses gets one in this many of its calls, to show a recovery. */
   private static final int TURNS_PER_TRIAL = 20;
 
+  /** The turns that an instance must lose after a failure until it counts as passed over. */
+  private static final int TURNS_AFTER_FAILURE = 3;
+
   private static final long BETWEEN_TRIALS_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** The recent answer time, in which failures count as slow answers. */
@@ -31,6 +34,9 @@ final class Busyness {
   long calls;
   long failed;
 
+  /** Whether it gets only trial calls, because it loses its turns. */
+  boolean isPassedOver;
+
   private final RecentTime ofService;
   private long firstCallAt;
   private long lastCallAt;
@@ -39,6 +45,8 @@ final class Busyness {
   private long lostTurns;
   private double credit;
   private boolean improving;
+  private boolean hasJustFailed;
+  private boolean isOnTrial;
 
   /** The value of {@link #failuresUnderWay} at {@link #failedAt}. */
   private double failures;
@@ -54,6 +62,8 @@ final class Busyness {
       firstCallAt = now;
     }
     lastCallAt = now;
+    isPassedOver &= isOnTrial;
+    isOnTrial = false;
     credit = 0;
     lostTurns = 0;
     underWay++;
@@ -63,6 +73,7 @@ final class Busyness {
     underWay--;
     switch (end) {
       case ANSWERED -> {
+        hasJustFailed = false;
         ofService.add((double) tookNanos);
         measure((double) tookNanos);
       }
@@ -79,6 +90,7 @@ final class Busyness {
   void fail(long now, long tookNanos) {
     failures = failuresUnderWay(now) + 1;
     failedAt = now;
+    hasJustFailed = true;
     failed++;
     measure(Math.max((double) tookNanos, FAILURE_FACTOR * usualNanos()));
     improving = false;
@@ -103,6 +115,7 @@ final class Busyness {
    */
   boolean loseTurn(long now, double closeness) {
     lostTurns++;
+    isPassedOver |= lostTurns >= (hasJustFailed ? TURNS_AFTER_FAILURE : TURNS_PER_TRIAL);
     // An idle instance that is only a little slower needs calls to warm up its code and caches.
     credit += underWay == 0 ? Math.pow(closeness, 3) : 0;
     boolean rested = calls == 0 || now - lastCallAt >= BETWEEN_TRIALS_NANOS;
@@ -110,6 +123,7 @@ final class Busyness {
       improving = false;
       lostTurns = 0;
       credit = 0;
+      isOnTrial = true;
       return true;
     }
     return false;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed calls that ended with an error, or with status 429 or 5xx
  * @param forgotten calls whose end was not reported in time
  * @param underWay calls that have not ended
- * @param answerMillis its recent answer time, in which failures count as slow answers; {@code null}
- *     before the first call ends
+ * @param answerMillis the recent time until the headers of its answers; {@code null} before the
+ *     first one
  * @param phi how unlikely it is that its waiting calls have no answer yet, as a negative logarithm
  *     to base 10, from 0 to 100; {@code null} if waiting calls are not judged
  */

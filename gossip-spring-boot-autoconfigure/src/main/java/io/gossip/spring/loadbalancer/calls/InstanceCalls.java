@@ -84,6 +84,9 @@ final class InstanceCalls {
   /** Calls that began before this moment are no evidence. */
   long judgedSince;
 
+  /** The recent time until an answer, without the penalties of {@link #busyness}. */
+  private final RecentTime answerTime = new RecentTime(5);
+
   private final CallRules rules;
   private final LongSupplier callsOfService;
   private boolean wasCalledUnlisted;
@@ -169,6 +172,9 @@ final class InstanceCalls {
    */
   void ended(long now, Call call, End end, double shareAsSlow, String what) {
     long took = now - call.since;
+    if (end.hasAnswer()) {
+      answerTime.add((double) took);
+    }
     if (end.hasAnswer() && call.since - answeredCallSince > 0) {
       answeredCallSince = call.since;
     }
@@ -305,6 +311,14 @@ final class InstanceCalls {
     };
   }
 
+  /** Returns why the least busy choice prefers others; {@code null} if it does not. */
+  @Nullable String whyPassedOver() {
+    if (!busyness.isPassedOver || quarantine.isOn()) {
+      return null;
+    }
+    return failures.inARow > 0 ? "its last call failed: " + error : "the others answer faster";
+  }
+
   CalledInstance describe(String service) {
     return new CalledInstance(
         service,
@@ -313,7 +327,7 @@ final class InstanceCalls {
         busyness.failed,
         forgotten,
         underWay.size(),
-        busyness.time.isKnown() ? busyness.time.nanos() / 1e6 : null,
+        answerTime.isKnown() ? answerTime.nanos() / 1e6 : null,
         rules.judgesWaiting() ? Math.min(CallRules.MAX_PHI, phi) : null);
   }
 

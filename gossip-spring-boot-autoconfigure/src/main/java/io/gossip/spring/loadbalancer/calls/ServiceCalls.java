@@ -1,14 +1,18 @@
 package io.gossip.spring.loadbalancer.calls;
 
 import io.gossip.membership.Identity;
+import io.gossip.membership.NodeId;
 import io.gossip.spring.loadbalancer.calls.Call.End;
 import io.gossip.spring.loadbalancer.calls.Quarantine.Cause;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -274,6 +278,30 @@ public final class ServiceCalls {
     return versions.describe(now());
   }
 
+  /** Returns the calls of the last minute to all instances outside lanes. */
+  public synchronized VersionCalls.Figures lastMinute() {
+    return versions.lastMinute(now());
+  }
+
+  /** Returns why an instance gets only trial calls, while the service is in use. */
+  public synchronized @Nullable String whyPassedOver(Identity identity) {
+    InstanceCalls instance = instances.find(identity);
+    return instance == null || !isInUse() ? null : instance.whyPassedOver();
+  }
+
+  /**
+   * Returns the last error of an instance that fails and is still called, while the service is in
+   * use.
+   */
+  public synchronized @Nullable String errorOfFailing(Identity identity) {
+    InstanceCalls instance = instances.find(identity);
+    Standing standing = standings.get(identity);
+    boolean fails = standing == Standing.FAILING || standing == Standing.ON_TRIAL;
+    return instance == null || !fails || !isInUse()
+        ? null
+        : instance.error.isEmpty() ? "no answer" : instance.error;
+  }
+
   /** Returns the last failed calls, the newest first. */
   public synchronized List<FailedCall> lastFailures() {
     return failures.last();
@@ -374,11 +402,18 @@ public final class ServiceCalls {
     return budget.spent;
   }
 
-  /** Adds the instances that were called lately to a list. */
+  /** Adds the instances that were called lately to a list: of each, the last process. */
   synchronized void describeCalled(List<CalledInstance> all) {
     long now = now();
     compare(now);
+    Map<NodeId, InstanceCalls> latest = new HashMap<>();
     for (InstanceCalls each : instances.all()) {
+      latest.merge(
+          each.identity.id(),
+          each,
+          BinaryOperator.maxBy(Comparator.comparingLong(one -> one.identity.generation())));
+    }
+    for (InstanceCalls each : latest.values()) {
       if (each.callee != null && now - each.usedAt <= InstanceTable.LONGEST_UNUSED.toNanos()) {
         all.add(each.describe(each.callee.service()));
       }

@@ -18,5 +18,9 @@ public record VersionCalls(
    * @param maxMillis the longest of these times
    */
   public record Figures(
-      long calls, long failures, @Nullable Double meanMillis, @Nullable Double maxMillis) {}
+      long calls, long failures, @Nullable Double meanMillis, @Nullable Double maxMillis) {
+
+    /** Those of a time without calls. */
+    public static final Figures NONE = new Figures(0, 0, null, null);
+  }
 }

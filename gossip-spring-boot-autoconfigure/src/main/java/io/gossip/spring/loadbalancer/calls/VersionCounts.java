@@ -55,6 +55,10 @@ final class VersionCounts {
     Sum present = new Sum();
     long presentSlot = Long.MIN_VALUE;
 
+    void addLastMinute(long now, Sum sum) {
+      slots.tailMap(slot(now) - SLOTS, false).values().forEach(sum::add);
+    }
+
     Sum at(long slot) {
       if (slot > presentSlot) {
         presentSlot = slot;
@@ -97,10 +101,20 @@ final class VersionCounts {
       total.add(history.earlier);
       history.slots.values().forEach(total::add);
       Sum recent = new Sum();
-      history.slots.tailMap(slot(now) - SLOTS, false).values().forEach(recent::add);
+      history.addLastMinute(now, recent);
       all.add(new VersionCalls(version.name, version.lane, total.figures(), recent.figures()));
     });
     return all;
+  }
+
+  VersionCalls.Figures lastMinute(long now) {
+    Sum sum = new Sum();
+    versions.forEach((version, history) -> {
+      if (version.lane == null) {
+        history.addLastMinute(now, sum);
+      }
+    });
+    return sum.figures();
   }
 
   private Sum sum(long now, CallLabel label) {

@@ -1,148 +1,104 @@
-// What the page reads, with the rights of whoever looks at it. What the application does not know it
-// leaves out, so that "== null" asks for that everywhere.
+// Reads the endpoints with the rights of the reader. They leave out what is null, so the page tests with "== null".
 
-export const MEMBERS = 1000;
-export const EVENTS = 200;
-const PATIENCE_MILLIS = 10000;
-/** Between attempts to open a stream that was refused: the first wait, and the longest. */
-const RETRY_MILLIS = 5000;
-const MAX_RETRY_MILLIS = 60000;
-/** A stream is ended after five minutes; one that is not has died unnoticed, as while the computer slept. */
-const LIFE_MILLIS = 360000;
+const PATIENCE_MILLIS = 10_000;
 
-const place = document.body.dataset;
+const paths = document.body.dataset;
+const exposed = new Set(paths.exposed.split(" "));
 
-/** Why something could not be read, in a sentence for the page. */
-export class Problem extends Error {
+/** Why something could not be read, as a sentence. The status is 0 without an answer. */
+export class ReadError extends Error {
   constructor(status, sentence) {
     super(sentence);
     this.status = status;
   }
+}
 
-  /** Whether to ask again soon would make the browser ask for a password again. */
-  get wantsLogin() {
-    return this.status === 401;
+export const SILENCE = "The application does not answer.";
+
+export function isExposed(endpoint) {
+  return exposed.has(endpoint);
+}
+
+/** The URL of an endpoint. Parameters without a value are left out. */
+export function urlOf(endpoint, parameters = {}, segment = null) {
+  const url = new URL(paths[endpoint] + (segment == null ? "" : `/${encodeURIComponent(segment)}`), location.href);
+  url.username = "";
+  url.password = "";
+  url.search = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value != null && value !== ""));
+  return url.href;
+}
+
+export async function read(endpoint, parameters, segment) {
+  if (!isExposed(endpoint)) {
+    throw new ReadError(404, `To see this, add ${endpoint} to management.endpoints.web.exposure.include.`);
   }
-}
-
-export function readCluster() {
-  return read(`${place.gossip}?limit=${MEMBERS}`, "gossip", "the members");
-}
-
-/** One member with its trail; asked for beside the path, in which not every name gets through. */
-export async function readMember(id) {
-  const { members } = await read(`${place.gossip}?member=${encodeURIComponent(id)}`, "gossip", "this member");
-  if (members.length === 0) {
-    throw new Problem(404, "The node does not know this member any more.");
-  }
-  return members[0];
-}
-
-/** The latest events, of those later than a sequence number. */
-export function readEvents(after) {
-  return read(`${place.events}?limit=${EVENTS}&after=${after}`, "gossipevents", "the timeline");
-}
-
-/** Whether the application exposes the endpoint of "numbers", "settings" or "revocations". */
-export function isOpen(part) {
-  return Boolean(place[part]);
-}
-
-export function readPart(part) {
-  return read(place[part], `gossip${part}`, `the ${part}`);
-}
-
-/** The properties that make an endpoint readable, in a sentence. */
-export function howToOpen(endpoint) {
-  return `Add ${endpoint} to management.endpoints.web.exposure.include, and check that management.endpoint.${endpoint}.access is not none.`;
-}
-
-async function read(url, endpoint, what) {
-  let response;
   try {
-    response = await fetch(url, {
+    const response = await fetch(urlOf(endpoint, parameters, segment), {
       headers: { Accept: "application/json" },
       cache: "no-store",
       redirect: "manual",
       signal: AbortSignal.timeout(PATIENCE_MILLIS),
     });
-  } catch {
-    throw silence();
-  }
-  if (!response.ok) {
-    throw new Problem(response.type === "opaqueredirect" ? 401 : response.status, sentence(response, endpoint, what));
-  }
-  try {
+    if (!response.ok) {
+      const status = response.type === "opaqueredirect" ? 401 : response.status;
+      throw new ReadError(status, sentence(status, endpoint));
+    }
     return await response.json();
-  } catch (e) {
-    throw e instanceof SyntaxError ? new Problem(0, `The application answered with something else than ${what}.`) : silence();
+  } catch (error) {
+    throw error instanceof ReadError ? error : new ReadError(0, error instanceof SyntaxError ? `The answer of ${endpoint} is no JSON.` : SILENCE);
   }
 }
 
-function silence() {
-  return new Problem(0, "The application does not answer.");
-}
-
-function sentence(response, endpoint, what) {
-  if (response.type === "opaqueredirect" || response.status === 401) {
-    return `Sign in to the application to read ${what}.`;
-  }
-  switch (response.status) {
+function sentence(status, endpoint) {
+  switch (status) {
+    case 401:
+      return "You are not signed in. Reload the page to sign in.";
     case 403:
-      return `You may not read ${what}: the access rules of the application say so (403).`;
+      return `You may not read the endpoint ${endpoint} (403).`;
     case 404:
-      return `There is nothing to read of ${what} (404): the node does not run, or the endpoint is not exposed. ${howToOpen(endpoint)}`;
+      return endpoint === "gossip" ? "The node has left the cluster, or does not run (404)." : `The endpoint ${endpoint} has nothing on this (404).`;
     default:
-      return `The application could not tell ${what} (${response.status}).`;
+      return `The endpoint ${endpoint} answers with the status ${status}.`;
   }
 }
 
-/** Listens for changes: the stream says that there are some, and not which. */
-export class Signals {
-  constructor(changed, state) {
-    this.changed = changed;
-    this.state = state;
-    this.source = null;
-    this.retry = null;
-    this.life = null;
-    this.wait = RETRY_MILLIS;
-  }
+const parts = new Map();
 
-  open() {
-    if (this.source != null) {
-      return;
+/**
+ * The last answer of an endpoint that only one view needs: { value }, { error }, or {} before the
+ * first one. A view asks for it while it is drawn, and it is read for as long as a view does so.
+ */
+export function part(...request) {
+  const key = JSON.stringify(request);
+  if (!parts.has(key)) {
+    parts.set(key, { request, answer: {}, isDue: true });
+  }
+  const known = parts.get(key);
+  known.isWanted = true;
+  return known.answer;
+}
+
+/** Makes each part due, but not one that was refused: the browser might ask for a password each time. */
+export function outdateParts() {
+  parts.forEach((each) => (each.isDue = ![401, 403].includes(each.answer.error?.status)));
+}
+
+/** Forgets the parts that were not asked for since the last call, and reads those that are due. */
+export function readParts(onAnswer) {
+  for (const [key, each] of parts) {
+    if (!each.isWanted) {
+      parts.delete(key);
+    } else if (each.isDue && !each.isUnderWay) {
+      each.isDue = false;
+      each.isUnderWay = true;
+      read(...each.request)
+        .then((value) => ({ value }), (error) => ({ error }))
+        .then((answer) => {
+          each.answer = answer;
+          each.isUnderWay = false;
+          onAnswer();
+        });
     }
-    const source = new EventSource(place.signals);
-    this.source = source;
-    source.addEventListener("open", () => {
-      this.wait = RETRY_MILLIS;
-      clearTimeout(this.life);
-      this.life = setTimeout(() => this.renew(), LIFE_MILLIS);
-      this.state(true);
-    });
-    source.addEventListener("view", () => this.changed());
-    source.addEventListener("error", () => {
-      this.state(false);
-      if (source.readyState === EventSource.CLOSED) { // refused: the browser does not try again
-        this.close();
-        this.retry = setTimeout(() => this.open(), this.wait);
-        this.wait = Math.min(2 * this.wait, MAX_RETRY_MILLIS);
-      }
-    });
-  }
-
-  /** Opens the stream anew, if it is open: it may be one that nobody answers any more. */
-  renew() {
-    if (this.source != null) {
-      this.close();
-      this.open();
-    }
-  }
-
-  close() {
-    clearTimeout(this.retry);
-    clearTimeout(this.life);
-    this.source?.close();
-    this.source = null;
+    each.isWanted = false;
   }
 }

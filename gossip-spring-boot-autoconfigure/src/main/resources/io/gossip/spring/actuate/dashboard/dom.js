@@ -1,110 +1,87 @@
 // The only way into the document: text stays text, whatever comes from the network.
 
-const SVG = "http://www.w3.org/2000/svg";
+/** These characters reverse the text around them, so that one name reads as another. */
+const OVERRIDES = /[\u202a-\u202e\u2066-\u2069]/g;
 
-/** An element; attributes that are null are left out, children may be strings. */
+/** Creates an element. Children may be texts, numbers and lists; null and false are left out, also as attributes. */
 export function el(name, attributes = {}, ...children) {
   return fill(document.createElement(name), attributes, children);
 }
 
-/** The same for a drawing. */
 export function svg(name, attributes = {}, ...children) {
-  return fill(document.createElementNS(SVG, name), attributes, children);
+  return fill(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
 }
 
-/** These turn text around them over, so that it reads as another. */
-const OVERRIDES = /[\u202a-\u202e\u2066-\u2069]/g;
-
-/** A text as it is shown. */
 export function visible(text) {
-  return typeof text === "string" ? text.replace(OVERRIDES, "\ufffd") : text;
-}
-
-function fill(element, attributes, children) {
-  for (const [name, value] of Object.entries(attributes)) {
-    if (value != null) {
-      element.setAttribute(name, value);
-    }
-  }
-  element.append(...children.filter((child) => child != null).map(visible));
-  return element;
+  return String(text).replace(OVERRIDES, "\ufffd");
 }
 
 export function byId(id) {
   return document.getElementById(id);
 }
 
-/** Sets a text, and touches nothing if it stands there already. */
-export function setText(element, text) {
-  const seen = visible(text);
-  if (element.textContent !== seen) {
-    element.textContent = seen;
-  }
-}
-
-/** Sets an attribute, or removes it for null, if that changes anything. */
-export function setAttribute(element, name, value) {
-  if (value == null) {
-    if (element.hasAttribute(name)) {
-      element.removeAttribute(name);
+function fill(element, attributes, children) {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (value != null && value !== false) {
+      element.setAttribute(name, visible(value));
     }
-  } else if (element.getAttribute(name) !== value) {
-    element.setAttribute(name, value);
   }
-}
-
-export function setHidden(element, hidden) {
-  if (element.hidden !== hidden) {
-    element.hidden = hidden;
+  for (const child of children.flat(Infinity)) {
+    if (child != null && child !== false) {
+      element.append(child instanceof Node ? child : visible(child));
+    }
   }
+  return element;
 }
-
-const known = new WeakMap();
 
 /**
- * Makes the children of a container those of a list: each item keeps its element, which is made
- * once and then updated, so that what has not changed is not touched.
+ * Gives an element these children, and changes only what differs. So the focus, a selected text and
+ * an opened <details> outlast each reading. An element with a data-key keeps its identity when it moves.
  */
-export function keyed(container, items, keyOf, create, update) {
-  const before = known.get(container) ?? new Map();
-  const now = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!now.has(key)) {
-      now.set(key, before.get(key) ?? create(item));
-    }
-  }
-  for (const [key, element] of before) {
-    if (!now.has(key)) {
-      element.remove();
-    }
-  }
-  known.set(container, now);
-  let place = container.firstElementChild;
-  const updated = new Set();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (updated.has(key)) {
-      continue;
-    }
-    updated.add(key);
-    const element = now.get(key);
-    if (element === place) {
-      place = place.nextElementSibling;
+export function show(element, ...children) {
+  patchChildren(element, el("div", {}, children));
+}
+
+function patchChildren(present, wanted) {
+  const former = Map.groupBy(present.childNodes, keyOf);
+  const next = [...wanted.childNodes].map((child) => {
+    const match = former.get(keyOf(child))?.shift();
+    return match == null ? child : patch(match, child);
+  });
+  former.forEach((unused) => unused.forEach((child) => child.remove()));
+  const focused = next.find((child) => child.contains(document.activeElement));
+  let place = present.firstChild;
+  for (const child of next) {
+    if (child === place || child === focused) { // moving an element would take its focus
+      place = child.nextSibling;
     } else {
-      container.insertBefore(element, place);
+      present.insertBefore(child, place);
     }
-    update(element, item);
   }
 }
 
-/** Facts as pairs of a name and a text; those without a text are left out. */
-export function facts(list, pairs) {
-  keyed(
-    list,
-    pairs.filter(([, text]) => text != null && text !== ""),
-    ([name]) => name,
-    ([name]) => el("div", {}, el("dt", {}, name), el("dd")),
-    (element, [, text]) => setText(element.lastElementChild, String(text)),
-  );
+function keyOf(node) {
+  return `${node.nodeName} ${node.dataset?.key ?? ""}`;
+}
+
+function patch(present, wanted) {
+  if (present.isEqualNode(wanted)) {
+    return present;
+  }
+  if (present instanceof Text) {
+    present.data = wanted.data;
+    return present;
+  }
+  for (const name of present.getAttributeNames()) {
+    if (name !== "open" && !wanted.hasAttribute(name)) {
+      present.removeAttribute(name);
+    }
+  }
+  for (const { name, value } of wanted.attributes) {
+    if (present.getAttribute(name) !== value) {
+      present.setAttribute(name, value);
+    }
+  }
+  patchChildren(present, wanted);
+  return present;
 }

@@ -1,203 +1,167 @@
-// Reads, and has shown what was read. One request for the members is under way at a time.
+// Reads the cluster for the view of the present URL, draws it, and says when it is old.
 
-import { Problem, readCluster, Signals } from "./api.js";
-import { addToCharts } from "./charts.js";
-import { byId, el, setAttribute, setHidden, setText } from "./dom.js";
-import { showMessages, showNode, showProblems, showSeeds, showServices, showTiles } from "./lists.js";
-import { find, MARKS, showMap } from "./map.js";
-import { closeMember, openMember, refreshMember, shownMember } from "./member.js";
-import { showShared } from "./shared.js";
-import { compare, spoken, Timeline } from "./timeline.js";
-import { clock } from "./words.js";
+import { outdateParts, read, readParts, SILENCE } from "./api.js";
+import { byId, el, show, visible } from "./dom.js";
+import { history as events } from "./history.js";
+import { map } from "./map.js";
+import { member } from "./member.js";
+import { members } from "./members.js";
+import { node } from "./node.js";
+import { currentRoute, hrefOf, TABS } from "./route.js";
+import { service, services } from "./services.js";
+import { setting, settings } from "./settings.js";
+import { drawVerdict, judge } from "./verdict.js";
+import { mark, note, time } from "./widgets.js";
+import { count } from "./words.js";
 
-/** What changes without an event, as health, traffic, problems and why an instance is not called, is read so often. */
-const EVERY_MILLIS = 2000;
+/** Each view has the parameters for the endpoint gossip, and draws its answer. */
+const VIEWS = { services, service, members, member, map, settings, setting, history: events, node };
 
-/** Who has to sign in is not asked to every two seconds. */
-const LOGIN_MILLIS = 30000;
+/** The views that a search does not narrow. It leaves them for a list. */
+const LISTS = { member: "members", setting: "settings", node: "members" };
 
-const timeline = new Timeline();
-const signals = new Signals(() => refresh(), (open) => { live = open; showLink(); });
+/** The pause between two readings. A reading costs the application time for each member. */
+const PAUSE_MILLIS = 2000;
+const PAUSE_MILLIS_PER_MEMBER = 1;
 
-let cluster = null;
-let live = false;
-let paused = false;
-let reading = false;
-let again = false;
-let failed = false;
-let notBefore = 0;
-let readAt = null;
+/** The pause in a hidden tab, whose title must stay true, and while the browser might ask for a password. */
+const LONG_PAUSE_MILLIS = 30_000;
+
+/** An answer that takes longer is missing. */
+const LATE_MILLIS = 3000;
+const TYPING_MILLIS = 200;
+
+let route = currentRoute();
+
+/** The last answer, the route that it was read for, and when it came. */
+let last = null;
+let whyOld = null;
+let isPaused = false;
+let readings = 0;
+let timer;
 
 async function refresh() {
-  if (paused || document.hidden || performance.now() < notBefore) {
+  const reading = ++readings;
+  const wanted = route;
+  clearTimeout(timer);
+  timer = setTimeout(() => setOld(SILENCE), LATE_MILLIS);
+  let needsSignIn = false;
+  const answer = await read("gossip", VIEWS[wanted.view].query(wanted)).catch((error) => error);
+  if (reading !== readings) {
     return;
   }
-  if (reading) {
-    again = true;
-    return;
-  }
-  reading = true;
-  try {
-    do {
-      again = false;
-      await readAll();
-    } while (again && !paused && !document.hidden);
-  } finally {
-    reading = false;
-  }
-}
-
-async function readAll() {
-  try {
-    show(await readCluster());
-    await timeline.read();
-    await refreshMember();
-    readAt = new Date();
-    if (failed) {
-      failed = false;
-      signals.renew();
-    }
-  } catch (problem) {
-    failed = true;
-    if (!(problem instanceof Problem)) {
-      console.error(problem);
-    }
-    setText(byId("problem"), sentence(problem));
-    notBefore = problem.wantsLogin ? performance.now() + LOGIN_MILLIS : 0;
-  }
-  setHidden(byId("problem"), !failed);
-  setAttribute(document.querySelector("main"), "data-stale", failed && readAt != null ? "" : null);
-  showLink();
-}
-
-/** What went wrong, and how old is what still stands there. */
-function sentence(problem) {
-  const what = problem instanceof Problem ? problem.message : `The page cannot show what it was told: ${problem.message}`;
-  return readAt == null ? what : `${what} What is shown is of ${clock(readAt)}.`;
-}
-
-function show(now) {
-  const changes = compare(cluster, now);
-  setText(byId("cluster"), now.cluster);
-  setText(byId("self"), now.self);
-  setText(byId("phase"), now.state.toLowerCase());
-  document.title = `${now.counts.alive} of ${now.counts.alive + now.counts.suspect + now.counts.failed} alive – ${now.cluster}`;
-  const begun = showProblems(now.problems);
-  showTiles(now);
-  showMap(now.members, now.unreachableZones, now.self, now.omitted.members);
-  showOmitted(now.members.length, now.omitted.members);
-  showServices(now);
-  showShared(now);
-  showSeeds(now);
-  showNode(now);
-  showMessages(now.messages);
-  addToCharts(now);
-  timeline.seen(changes);
-  cluster = now;
-  const news = changes.length === 0 ? begun : [...begun, spoken(changes)];
-  if (news.length > 0) {
-    byId("said").replaceChildren(...news.map((text) => el("p", {}, text)));
-  }
-}
-
-function showOmitted(listed, besides) {
-  const text = `This page lists the first ${listed} members by name. ${besides} more are in the figures above, and nowhere else here.`;
-  setText(byId("omitted"), besides === 0 ? "" : text);
-  setHidden(byId("omitted"), besides === 0);
-}
-
-function showLink() {
-  const link = paused ? "paused" : failed ? "no answer" : live ? "live" : cluster == null ? "connecting" : "every 2 s";
-  setText(byId("link"), link);
-  setAttribute(byId("link"), "data-link", link.replaceAll(" ", "-"));
-}
-
-function follow() {
-  if (paused || document.hidden) {
-    signals.close();
-    live = false;
+  clearTimeout(timer);
+  if (answer instanceof Error) {
+    needsSignIn = answer.status === 401;
+    setOld(answer.message);
   } else {
-    notBefore = 0;
-    signals.open();
-    refresh();
+    take(answer, wanted);
   }
-  showLink();
+  const pause = Math.max(PAUSE_MILLIS, PAUSE_MILLIS_PER_MEMBER * (last?.size ?? 0));
+  timer = isPaused ? undefined : setTimeout(refresh, document.hidden || needsSignIn ? LONG_PAUSE_MILLIS : pause);
 }
 
-document.addEventListener("visibilitychange", follow);
-addEventListener("pagehide", () => signals.close());
-addEventListener("pageshow", (event) => { if (event.persisted) { follow(); } });
-setInterval(refresh, EVERY_MILLIS);
+function take(cluster, wanted) {
+  const former = last;
+  try {
+    const hasLeft = cluster.state === "LEFT" || cluster.state === "LEAVING";
+    const size = Object.values(cluster.counts).reduce((sum, each) => sum + each);
+    last = { cluster, route: wanted, size, readAt: Date.now(), at: hasLeft && former != null ? former.at : cluster.time };
+    outdateParts();
+    setOld(hasLeft ? `${cluster.self} has left the cluster, and learns nothing new.` : isPaused ? "The page is paused." : null);
+  } catch (error) {
+    console.error(error);
+    last = null;
+    setOld("The page cannot show the answer. If the application has a new version, reload the page.");
+  }
+}
 
-byId("pause").addEventListener("click", (event) => {
-  paused = !paused;
-  setAttribute(event.currentTarget, "aria-pressed", String(paused));
-  follow();
-});
+function setOld(why) {
+  whyOld = why;
+  draw();
+}
+
+function draw() {
+  const isOld = whyOld != null;
+  document.body.toggleAttribute("data-old", isOld);
+  show(byId("old"), isOld && el("p", {}, mark("warn"), el("strong", {}, last == null ? "No data. " : ["Old data from ", time(last.at), ". "]), whyOld));
+  show(byId("views"), Object.entries(TABS).map(([view, title]) => el("a", { href: hrefOf({ view, search: route.search }), "aria-current": view === route.tab && "page" }, title)));
+  if (last == null) {
+    document.title = "No data – gossip";
+    show(byId("verdict"));
+    show(byId("view"));
+    return;
+  }
+  const { cluster } = last;
+  const verdict = judge(cluster);
+  document.title = visible(`${isOld ? "Old data" : verdict.brief} – ${route.name ?? TABS[route.tab]} – ${cluster.cluster}`);
+  show(byId("who"), el("h1", {}, cluster.cluster), note(`${count(cluster.counts.alive + cluster.counts.suspect, "member")}, as seen by `, el("strong", {}, cluster.self)));
+  show(byId("verdict"), drawVerdict(cluster, verdict, isOld));
+  show(byId("said"), isOld ? "" : verdict.tone === "warn" ? "No problem, but warnings." : verdict.sentence);
+  const isOfThisView = last.route.view === route.view && last.route.name === route.name && (!isOld || last.route.search === route.search);
+  show(byId("view"), el(
+    "div",
+    { "data-key": hrefOf({ ...route, search: "" }) },
+    isOfThisView ? VIEWS[route.view].draw(cluster, last.route, isOld ? null : draw) : note(isOld && !isPaused ? "This view cannot be read now." : "Loading…"),
+  ));
+  readParts(draw);
+}
+
+function followUrl() {
+  route = currentRoute();
+  if (byId("search").value !== route.search) {
+    byId("search").value = route.search;
+  }
+  if (last != null) {
+    draw();
+  }
+  refresh();
+}
 
 document.addEventListener("click", (event) => {
-  const button = event.target.closest("[data-id], [data-member]");
-  if (button == null) {
-    return;
-  }
-  const id = button.dataset.id ?? button.dataset.member;
-  if (id === shownMember() && button.dataset.id !== undefined) {
-    closeMember();
-  } else {
-    openMember(id, cluster, button);
-  }
-});
-
-// The filter
-
-const states = new Set(Object.keys(MARKS));
-byId("states").append(...Object.entries(MARKS).map(([state, mark]) => el(
-  "button",
-  { type: "button", "aria-pressed": "true", "data-filter": state, "data-state": state },
-  el("span", { class: "mark", "aria-hidden": "true" }, mark),
-  ` ${state.toLowerCase()}`,
-)));
-byId("states").addEventListener("click", (event) => {
-  const button = event.target.closest("button");
-  if (button != null) {
-    const state = button.dataset.filter;
-    setAttribute(button, "aria-pressed", String(!states.delete(state)));
-    if (button.getAttribute("aria-pressed") === "true") {
-      states.add(state);
+  const href = event.target.closest("a")?.getAttribute("href");
+  if (href != null && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
+    event.preventDefault();
+    const isTab = byId("views").contains(event.target);
+    if (href !== location.search) {
+      history.pushState(null, "", href);
     }
-    find(byId("search").value, states);
-  }
-});
-byId("search").addEventListener("input", (event) => find(event.currentTarget.value, states));
-
-// Light and dark
-
-const THEMES = ["system", "light", "dark"];
-const THEME = "gossip-dashboard-theme";
-
-function storedTheme() {
-  try {
-    const stored = localStorage.getItem(THEME);
-    return THEMES.includes(stored) ? stored : "system";
-  } catch {
-    return "system"; // storage is switched off
-  }
-}
-
-function setTheme(theme) {
-  setAttribute(document.documentElement, "data-theme", theme);
-  setText(byId("theme"), `Colours: ${theme}`);
-}
-
-byId("theme").addEventListener("click", () => {
-  const theme = THEMES[(THEMES.indexOf(document.documentElement.dataset.theme) + 1) % THEMES.length];
-  setTheme(theme);
-  try {
-    localStorage.setItem(THEME, theme);
-  } catch {
-    // it holds until the page is closed
+    followUrl();
+    if (!isTab) {
+      byId("view").focus({ preventScroll: true });
+    }
+    const { top } = byId("views").getBoundingClientRect();
+    if (top < 0 || top > innerHeight / 2) {
+      byId("views").scrollIntoView();
+    }
   }
 });
 
-setTheme(storedTheme());
-follow();
+let typing;
+byId("search").addEventListener("input", ({ target }) => {
+  clearTimeout(typing);
+  typing = setTimeout(() => {
+    const href = hrefOf({ ...route, view: LISTS[route.view] ?? route.view, search: target.value });
+    history[route.search && !(route.view in LISTS) ? "replaceState" : "pushState"](null, "", href);
+    followUrl();
+  }, TYPING_MILLIS);
+});
+
+byId("pause").addEventListener("click", ({ target }) => {
+  isPaused = !isPaused;
+  target.ariaPressed = String(isPaused);
+  refresh();
+});
+
+// Timers stand still while a tab is frozen or the computer sleeps.
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden && !isPaused) {
+    if (last != null && Date.now() - last.readAt > 2 * LATE_MILLIS) {
+      setOld(whyOld ?? "The page is reading again.");
+    }
+    refresh();
+  }
+});
+
+addEventListener("popstate", followUrl);
+followUrl();

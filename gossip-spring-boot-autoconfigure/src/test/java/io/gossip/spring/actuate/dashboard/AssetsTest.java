@@ -2,6 +2,9 @@ package io.gossip.spring.actuate.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.Problem;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.transition.TransitionType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -70,6 +73,17 @@ class AssetsTest {
   }
 
   @Test
+  void eachKindOfProblemEventAndReasonHasItsWords() {
+    assertThat(Problem.Kind.values())
+        .allMatch(kind -> text("verdict.js").contains(" " + kind + ": "));
+    assertThat(TransitionType.values())
+        .allMatch(type -> text("history.js").contains(" " + type + ": "));
+    assertThat(Avoidance.values())
+        .filteredOn(reason -> reason != Avoidance.NOT_UP)
+        .allMatch(reason -> text("words.js").contains(" " + reason + ": "));
+  }
+
+  @Test
   void textHasEnoughContrastInBothColourSchemes() {
     Map<String, List<String>> colours =
         COLOUR
@@ -77,17 +91,14 @@ class AssetsTest {
             .results()
             .collect(Collectors.toMap(c -> c.group(1), c -> List.of(c.group(2), c.group(3))));
     for (String back : List.of("page", "card")) {
-      for (String ink : List.of("ink", "quiet", "focus", "alive", "suspect", "dead", "left")) {
+      for (String ink : List.of("ink", "quiet", "link", "good", "warn", "bad", "none")) {
         assertReadable(colours, ink, back);
       }
     }
-    for (String state : List.of("alive", "suspect", "dead", "left")) {
-      for (String ink : List.of("ink", "quiet", state)) {
+    for (String state : List.of("good", "warn", "bad", "none")) {
+      for (String ink : List.of("ink", "quiet", "link", state)) {
         assertReadable(colours, ink, state + "-back");
       }
-    }
-    for (String state : List.of("suspect", "dead")) {
-      assertReadable(colours, "card", state);
     }
   }
 

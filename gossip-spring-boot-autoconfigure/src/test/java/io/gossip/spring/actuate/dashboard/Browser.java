@@ -3,6 +3,7 @@ package io.gossip.spring.actuate.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.spring.Cluster;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -23,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +41,7 @@ final class Browser implements AutoCloseable {
 
   static final String TAB = "\uE004";
   static final String ENTER = "\uE007";
-  static final String ESCAPE = "\uE00C";
+
   static final String RIGHT = "\uE014";
 
   private static final String MISSING =
@@ -143,6 +146,60 @@ final class Browser implements AutoCloseable {
     send("POST", session + "/url", Map.of("url", page.toString()));
   }
 
+  /** Opens the dashboard of an application with a query, such as {@code ?view=map}. */
+  void open(ConfigurableApplicationContext application, String query) {
+    open(Cluster.management(application, Scene.PAGE + query));
+  }
+
+  void back() {
+    send("POST", session + "/back", Map.of());
+  }
+
+  /** Returns the visible text of all elements that match a selector, with single blanks. */
+  String shown(String selector) {
+    return text(
+        "return [...document.querySelectorAll(arguments[0])].map((each) => each.innerText).join(' ').replace(/\\s+/g, ' ').trim()",
+        selector);
+  }
+
+  /** Waits until the elements of a selector show all these texts, and returns what they show. */
+  String sees(String selector, String... texts) {
+    AtomicReference<String> seen = new AtomicReference<>("");
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(50))
+        .untilAsserted(() -> {
+          seen.set(shown(selector));
+          assertThat(seen.get()).as(selector).contains(texts);
+        });
+    return Objects.requireNonNull(seen.get());
+  }
+
+  String title() {
+    return text("return document.title");
+  }
+
+  /** Returns the tone of the verdict: good, warn, bad or none. */
+  String tone() {
+    return text("return document.querySelector('.verdict').dataset.tone");
+  }
+
+  /** Replaces the words in the search field, as a user does. */
+  void search(String words) {
+    run("document.getElementById('search').focus(); document.getElementById('search').select()");
+    press(words);
+    until("new URLSearchParams(location.search).get('q') === arguments[0]", words);
+  }
+
+  /** Checks that nothing reaches beyond the width of the page, or is cut off. */
+  void assertFitsItsWidth() {
+    assertThat(
+            run(
+                "return [...document.querySelectorAll('body *:not(.unseen, input, svg, svg *)')].filter((each) => each.getBoundingClientRect().right > document.documentElement.clientWidth || each.scrollWidth > each.clientWidth + 1).map((each) => each.outerHTML.slice(0, 200))"))
+        .extracting(JsonNode::asString)
+        .isEmpty();
+  }
+
   /** Runs a function body in the page and returns its result. */
   JsonNode run(String script, Object... arguments) {
     return send(
@@ -217,16 +274,13 @@ final class Browser implements AutoCloseable {
 
   /**
    * Checks that the page sent no request to another host, and caused no warning or error, not even
-   * of the content security policy. Only the events endpoint may be missing.
+   * of the content security policy.
    */
   void assertOnlyLocalRequestsAndNoErrors() {
     assertThat(requested())
         .isNotEmpty()
         .allMatch(uri -> Objects.equals(uri.getHost(), "127.0.0.1"), "to this machine");
-    assertThat(errorsAndWarnings())
-        .allMatch(
-            said -> said.contains("/gossipevents") && said.contains("404"),
-            "the missing events endpoint");
+    assertThat(errorsAndWarnings()).isEmpty();
   }
 
   private List<JsonNode> logs(String type) {
@@ -249,9 +303,10 @@ final class Browser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", name))));
   }
 
-  void resetSizeAndScheme() {
+  void resetEmulation() {
     command("Emulation.clearDeviceMetricsOverride", Map.of());
     command("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+    command("Emulation.setTimezoneOverride", Map.of("timezoneId", ""));
   }
 
   /** Calls a command of Chromium's own protocol. */

@@ -1,20 +1,14 @@
 package io.gossip.spring.actuate.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +64,7 @@ class DashboardEndpointTest {
 
   @ParameterizedTest
   @MethodSource("placesAndStacks")
-  void thePageItsFilesAndItsStreamAreServedUnderTheManagementPath(
+  void thePageAndItsFilesAreServedUnderTheManagementPath(
       WebApplicationType type, String base, String[] more) throws Exception {
     ConfigurableApplicationContext context = start(type, more);
     String dashboard = base + "/gossipdashboard";
@@ -90,9 +84,6 @@ class DashboardEndpointTest {
           .hasValue("text/" + (name.endsWith("css") ? "css" : "javascript") + ";charset=UTF-8");
       assertThat(file.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
       assertThat(file.headers().firstValue("Content-Security-Policy")).isPresent();
-    }
-    try (BufferedReader stream = stream(context, dashboard)) {
-      assertThat(nextSignal(stream)).isPositive();
     }
     assertThat(get(context, base + "/gossip", "application/json").statusCode()).isEqualTo(200);
   }
@@ -125,67 +116,11 @@ class DashboardEndpointTest {
             "..%2fdashboard%2fmain.js",
             "%2e%2e%2f%2e%2e%2fGossipProperties.class",
             "main.js%00",
-            "")) {
+            "more/main.js")) {
       assertThat(get(context, "/actuator/gossipdashboard/" + name, "*/*").statusCode())
           .as(name)
           .isBetween(400, 499);
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"SERVLET", "REACTIVE"})
-  void streamsSignalOnlyChanges(WebApplicationType type) throws Exception {
-    ConfigurableApplicationContext context = start(type);
-    try (BufferedReader stream = stream(context, "/actuator/gossipdashboard")) {
-      long before = nextSignal(stream);
-      cluster.plain("other");
-      long after = nextSignal(stream);
-      while (after == before) { // the same version may be signalled twice
-        after = nextSignal(stream);
-      }
-      assertThat(after).isGreaterThan(before);
-    }
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"SERVLET", "REACTIVE"})
-  void streamsAreLimitedInNumberAndEndWithTheApplication(WebApplicationType type) throws Exception {
-    ConfigurableApplicationContext context = start(type);
-    List<BufferedReader> streams = new ArrayList<>();
-    for (int i = 0; i < ViewChanges.MAX_STREAMS; i++) {
-      BufferedReader stream = stream(context, "/actuator/gossipdashboard");
-      nextSignal(stream);
-      streams.add(stream);
-    }
-    ViewChanges signals = context.getBean(ViewChanges.class);
-    assertThat(signals.count()).isEqualTo(ViewChanges.MAX_STREAMS);
-    assertThat(open(context, "/actuator/gossipdashboard").statusCode()).isEqualTo(503);
-    context.close();
-    for (BufferedReader stream : streams) {
-      assertThat(stream.lines().filter(line -> line.startsWith("data:")).count())
-          .as("signals until the end, one for each change of its own status")
-          .isLessThan(10);
-      assertThat(stream.read()).as("nothing comes after the end").isEqualTo(-1);
-      stream.close();
-    }
-    assertThat(signals.count()).isZero();
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"SERVLET", "REACTIVE"})
-  void aClosedPageMakesRoomForAnother(WebApplicationType type) throws Exception {
-    ConfigurableApplicationContext context = start(type);
-    ViewChanges signals = context.getBean(ViewChanges.class);
-    BufferedReader stream = stream(context, "/actuator/gossipdashboard");
-    nextSignal(stream);
-    assertThat(signals.count()).isEqualTo(1);
-    stream.close();
-    await()
-        .atMost(Cluster.PATIENCE)
-        .until(() -> {
-          Cluster.node(context).put("beat", Long.toString(System.nanoTime()));
-          return signals.count() == 0;
-        });
   }
 
   @Test
@@ -242,37 +177,5 @@ class DashboardEndpointTest {
     return CLIENT.send(
         HttpRequest.newBuilder(uri).header("Accept", accept).timeout(Cluster.PATIENCE).build(),
         BodyHandlers.ofString());
-  }
-
-  private static BufferedReader stream(ConfigurableApplicationContext context, String dashboard)
-      throws IOException, InterruptedException {
-    HttpResponse<InputStream> response = open(context, dashboard);
-    assertThat(response.statusCode()).isEqualTo(200);
-    assertThat(response.headers().firstValue("Content-Type").orElse(""))
-        .startsWith("text/event-stream");
-    return new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
-  }
-
-  private static HttpResponse<InputStream> open(
-      ConfigurableApplicationContext context, String dashboard)
-      throws IOException, InterruptedException {
-    URI uri = Cluster.management(context, dashboard + "/" + DashboardEndpoint.STREAM);
-    return CLIENT.send(
-        HttpRequest.newBuilder(uri)
-            .header("Accept", "text/event-stream")
-            .timeout(Cluster.PATIENCE) // until the headers are there
-            .build(),
-        BodyHandlers.ofInputStream());
-  }
-
-  /** Returns the view's version in the next signal, which comes within a second. */
-  private static long nextSignal(BufferedReader stream) throws IOException {
-    for (String line = stream.readLine(); line != null; line = stream.readLine()) {
-      if (line.startsWith("data:")) {
-        return Long.parseLong(line.substring("data:".length()).trim());
-      }
-      assertThat(line).matches("|:.*|retry:.*|event:.*");
-    }
-    throw new AssertionError("the stream has ended");
   }
 }

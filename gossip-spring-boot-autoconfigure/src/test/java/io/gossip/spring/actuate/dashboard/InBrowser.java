@@ -19,8 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Marks tests of the dashboard in a real browser. They can have the {@link Browser} and a {@link
- * Stub} of a cluster as parameters. Without a browser, they are skipped, and a warning says how to
- * install one.
+ * Scene} as parameters. Without a browser, they are skipped, and a warning says how to install one.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @interface InBrowser {
 
   /**
-   * Keeps one browser for all test classes of a process, and creates a {@link Stub} for each test.
+   * Keeps one browser for all test classes of a process, and creates a {@link Scene} for each test.
    */
   final class Extension
       implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
@@ -51,20 +50,20 @@ import org.junit.jupiter.api.extension.ParameterResolver;
     public void afterEach(ExtensionContext context) {
       Browser browser = browser(context);
       browser.open(URI.create("about:blank"));
-      browser.resetSizeAndScheme();
+      browser.resetEmulation();
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
       Class<?> type = parameter.getParameter().getType();
-      return type == Browser.class || type == Stub.class;
+      return type == Browser.class || type == Scene.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
       return parameter.getParameter().getType() == Browser.class
           ? browser(context)
-          : context.getStore(NAMESPACE).computeIfAbsent(Stub.class);
+          : context.getStore(NAMESPACE).computeIfAbsent(Scene.class);
     }
 
     /**

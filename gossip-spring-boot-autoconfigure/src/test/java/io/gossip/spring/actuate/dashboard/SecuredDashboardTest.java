@@ -67,8 +67,7 @@ class SecuredDashboardTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SERVLET", "REACTIVE"})
-  void thePageItsFilesAndItsStreamNeedALoginLikeEveryEndpoint(WebApplicationType type)
-      throws Exception {
+  void thePageAndItsFilesNeedALoginLikeEveryEndpoint(WebApplicationType type) throws Exception {
     ConfigurableApplicationContext context = start(type);
     for (String path : allPaths()) {
       assertThat(status(context, path, null)).as("without a login, %s", path).isEqualTo(401);
@@ -81,7 +80,7 @@ class SecuredDashboardTest {
   }
 
   private static List<String> allPaths() {
-    List<String> paths = new ArrayList<>(List.of(HOME, HOME + "/" + DashboardEndpoint.STREAM));
+    List<String> paths = new ArrayList<>(List.of(HOME, HOME + "/"));
     Assets.NAMES.forEach(name -> paths.add(HOME + "/" + name));
     return paths;
   }
@@ -104,16 +103,30 @@ class SecuredDashboardTest {
       browser.command("Network.enable", Map.of());
       as(browser, "reader");
       browser.open(Cluster.management(context, HOME));
-      browser.until("document.getElementById('problem').innerText.startsWith('You may not read')");
+      browser.sees("#old", "No data. You may not read the endpoint gossip");
       String name = Cluster.node(context).id().value();
-      assertThat(browser.text("return document.documentElement.innerText")).doesNotContain(name);
-      assertThat(browser.run("return document.querySelectorAll('.member').length").asInt())
-          .isZero();
+      assertThat(browser.shown("body")).doesNotContain(name);
+
       as(browser, "operator");
-      browser.until("document.querySelectorAll('.member').length === 1");
-      browser.until("document.getElementById('problem').hidden");
-      browser.until("document.getElementById('link').dataset.link === 'live'");
-      assertThat(browser.text("return document.documentElement.innerText")).contains(name);
+
+      browser.sees(".verdict", name + " reports no problem");
+      assertThat(browser.shown("#old")).isEmpty();
+    }
+  }
+
+  @Test
+  void aLinkToAViewOutlastsTheSignInAndAnEndedSessionMakesTheDataOld() throws Exception {
+    ConfigurableApplicationContext context =
+        cluster.web(FormRules.class, "shop", DashboardEndpointTest.DASHBOARD);
+    try (Browser browser = Browser.start()) {
+      browser.open(context, "?service=shop");
+      browser.click("#username");
+      browser.press("reader" + Browser.TAB + "secret" + Browser.ENTER);
+
+      browser.sees("#view", "Instances", "1 of 1");
+
+      browser.command("Network.clearBrowserCookies", Map.of());
+      browser.sees("#old", "Old data from", "Reload the page to sign in");
     }
   }
 
@@ -136,7 +149,7 @@ class SecuredDashboardTest {
       ConfigurableApplicationContext context, String path, @Nullable String user)
       throws IOException, InterruptedException {
     HttpResponse<InputStream> response = get(context, path, user);
-    response.body().close(); // the stream never ends
+    response.body().close();
     return response.statusCode();
   }
 
@@ -176,6 +189,22 @@ class SecuredDashboardTest {
                   .anyRequest()
                   .authenticated())
           .httpBasic(withDefaults())
+          .build();
+    }
+
+    @Bean
+    InMemoryUserDetailsManager people() {
+      return new InMemoryUserDetailsManager(users());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class FormRules {
+
+    @Bean
+    SecurityFilterChain all(HttpSecurity http) {
+      return http.authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
+          .formLogin(withDefaults())
           .build();
     }
 

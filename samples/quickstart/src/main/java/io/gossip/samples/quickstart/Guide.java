@@ -36,7 +36,7 @@ final class Guide {
               %s
               %s
 
-            In a browser, the cluster as an inventory sees it:
+            In a browser, the services and their calls as the shop sees them:
 
               %s
 
@@ -64,7 +64,6 @@ final class Guide {
             Make one inventory slow, and orders go to the least busy one:
               curl -X PUT %s
               curl %s
-              %s   the shop's calls, numbers and flags
 
             Ctrl-C stops everything.
             """
@@ -76,7 +75,7 @@ final class Guide {
                     startCommand(Instance.CANARY, classPath),
                     shareCommand(10),
                     shareCommand(0),
-                    Instance.INVENTORY_1.url("/actuator/gossipdashboard"),
+                    Instance.SHOP.url("/actuator/gossipdashboard"),
                     Instance.SHOP.url("/order/apple"),
                     Instance.SHOP.url("/services"),
                     Instance.INVENTORY_1.url("/actuator/gossip"),
@@ -87,8 +86,7 @@ final class Guide {
                     Instance.SHOP.url("/actuator/gossipsettings"),
                     Instance.INVENTORY_2.url("/status/500"),
                     Instance.INVENTORY_2.url("/delay/200"),
-                    Instance.SHOP.url("/inventories"),
-                    Instance.SHOP.url("/actuator/gossipdashboard")))
+                    Instance.SHOP.url("/inventories")))
         .toString();
   }
 
