@@ -1,10 +1,8 @@
-# Run by AlertRulesTest, or with `promtool test rules`. Each test lists all alerts that fire at that time. There is one value a minute.
-rule_files: [../../../../docs/observability/prometheus-rules.yml]
-evaluation_interval: 15s
+# Cases for `promtool test rules`. Each lists all alerts that fire at a time, and each value lasts for a minute.
+# AlertRulesTest adds the rules, the intervals and the labels of the target, for each way in Scrape.java.
 group_eval_order: [gossip-records, gossip-membership, gossip-network, gossip-detection, gossip-convergence, gossip-security, gossip-application]
 tests:
   - name: a problem of a member names it within a minute, and ends with it
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="isolated", member="a"}', values: '1 1 0'}
       - {series: 'gossip_problems{instance="b", kind="not-joined", member="b"}', values: '1 1 0'}
@@ -36,7 +34,6 @@ tests:
         exp_samples: []
 
   - name: a trouble of a called service gives one alert for all its callers, unless it is brief
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="service-fails", member="stock"}', values: '1 1 1 0'}
       - {series: 'gossip_problems{instance="b", kind="service-fails", member="stock"}', values: '1 1 1 0'}
@@ -55,7 +52,6 @@ tests:
         exp_samples: []
 
   - name: a trouble of the network gives one alert for all who report it
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="network-cut", member="a"}', values: '1x20'}
       - {series: 'gossip_problems{instance="b", kind="network-cut", member="b"}', values: '1x20'}
@@ -78,7 +74,6 @@ tests:
           - {labels: '{alertname="GossipServiceMesh"}', value: 1}
 
   - name: all members that stay apart from a stranger give one alert
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="kept-apart", member="a"}', values: '1x20'}
       - {series: 'gossip_problems{instance="b", kind="kept-apart", member="b"}', values: '1x20'}
@@ -89,7 +84,6 @@ tests:
           - {labels: '{alertname="GossipKeptApart"}', value: 1}
 
   - name: all callers together give one alert for the member that they avoid
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="calls-fail", member="c"}', values: '1x20'}
       - {series: 'gossip_problems{instance="b", kind="calls-fail", member="c"}', values: '1x20'}
@@ -103,7 +97,6 @@ tests:
           - {labels: '{alertname="GossipFlapping", member="d"}', value: 1}
 
   - name: a long pause gives one alert, for the member that stood still
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="paused", member="a"}', values: '0 1 0'}
       - {series: 'gossip_problems{instance="a", kind="declared-dead", member="a"}', values: '0 1 0'}
@@ -118,7 +111,6 @@ tests:
         exp_samples: []
 
   - name: a cut between zones still has an alert after the hold
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="network-cut", member="a"}', values: '1x20'}
       - {series: 'gossip_zones_unreachable{instance="a"}', values: '1x4 0x10'}
@@ -133,7 +125,6 @@ tests:
           - {labels: '{alertname="GossipNetworkCut"}', value: 1}
 
   - name: an isolated member does not blame zones
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="isolated", member="a"}', values: '1x20'}
       - {series: 'gossip_zones_unreachable{instance="a"}', values: '1x20'}
@@ -144,7 +135,6 @@ tests:
           - {labels: '{alertname="GossipIsolated", member="a"}', value: 1}
 
   - name: an old lag is no trouble in a cluster at rest
-    interval: 1m
     input_series:
       - {series: 'gossip_convergence_lag_seconds{instance="a", quantile="0.99"}', values: '131x20'}
       - {series: 'gossip_member_events_total{instance="a", type="updated"}', values: '0 5x20'}
@@ -154,7 +144,6 @@ tests:
         exp_samples: []
 
   - name: symptoms alert only without a known cause in their own cluster
-    interval: 1m
     input_series:
       - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '0x40'}
       - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x40'}
@@ -186,7 +175,6 @@ tests:
           - {labels: '{alertname="GossipUpdateNotEverywhere"}', value: 1}
 
   - name: scaling down to the last instance is no trouble
-    interval: 1m
     input_series:
       - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '0x20'}
       - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x20'}
@@ -201,7 +189,6 @@ tests:
         exp_samples: []
 
   - name: many failures alert until the members are replaced
-    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a", state="alive"}', values: '10 6x4 10'}
       - {series: 'gossip_members{instance="a", state="failed"}', values: '0 4x9'}
@@ -217,7 +204,6 @@ tests:
         exp_samples: []
 
   - name: a job that has left is no trouble, even if a member fails later
-    interval: 1m
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="job", status="up"}', values: '1 0x20'}
       - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0x5 1x9'}
@@ -230,7 +216,6 @@ tests:
         exp_samples: []
 
   - name: a service that has crashed alerts until it is back
-    interval: 1m
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '2 0x30 1'}
       - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 2x40'}
@@ -248,7 +233,6 @@ tests:
         exp_samples: []
 
   - name: instances out of service alert only if none is left
-    interval: 1m
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="out-of-service"}', values: '1x4 2x5'}
@@ -262,7 +246,6 @@ tests:
           - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
 
   - name: instances that are down give one alert
-    interval: 1m
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x4 2x5'}
@@ -277,7 +260,6 @@ tests:
           - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
 
   - name: a service that was never up alerts when it is down
-    interval: 1m
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x5'}
     promql_expr_test:
@@ -287,7 +269,6 @@ tests:
           - {labels: '{alertname="GossipInstancesDown"}', value: 1}
 
   - name: one refused packet is no trouble
-    interval: 1m
     input_series:
       - {series: 'gossip_refused_total{instance="a", reason="plain"}', values: '0 1x20'}
     promql_expr_test:
@@ -299,7 +280,6 @@ tests:
         exp_samples: []
 
   - name: refused keys alert unless the joining member does
-    interval: 1m
     input_series:
       - {series: 'gossip_refused_total{instance="a", reason="plain"}', values: '0+2x20'}
       - {series: 'gossip_problems{instance="b", kind="not-joined", member="b"}', values: '1x8 0x12'}
@@ -314,7 +294,6 @@ tests:
           - {labels: '{alertname="GossipKeysRefused"}', value: 1}
 
   - name: a blocked listener explains dropped events
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="listener-blocked", member="a"}', values: '1x20'}
       - {series: 'gossip_events_dropped_total{instance="a"}', values: '0+1x9'}
@@ -325,7 +304,6 @@ tests:
           - {labels: '{alertname="GossipListenerBlocked", member="a"}', value: 1}
 
   - name: counters of faults alert when they rise
-    interval: 1m
     input_series:
       - {series: 'gossip_refused_total{instance="a", reason="forged"}', values: '0+900x20'}
       - {series: 'gossip_refused_total{instance="a", reason="rate"}', values: '0+900x20'}
@@ -346,7 +324,6 @@ tests:
           - {labels: '{alertname="GossipEngineFault"}', value: 1}
 
   - name: lasting problems with settings are alerts, a file that is being saved is not
-    interval: 1m
     input_series:
       - {series: 'gossip_settings_file_problems{instance="a"}', values: '1x8'}
       - {series: 'gossip_settings_file_problems{instance="b"}', values: '0x7 1'}
@@ -363,7 +340,6 @@ tests:
           - {labels: '{alertname="GossipSettingIgnored"}', value: 1}
 
   - name: a stale revocation list and lasting failures are alerts, one failure is not
-    interval: 1m
     input_series:
       - {series: 'gossip_revocation_stale{instance="a"}', values: '1x8'}
       - {series: 'gossip_revocation_stale{instance="b"}', values: '1 0x7'}
@@ -377,7 +353,6 @@ tests:
           - {labels: '{alertname="GossipRevocationFails"}', value: 1}
 
   - name: missed and unreadable messages and their failing listeners are alerts, unknown names are not
-    interval: 1m
     input_series:
       - {series: 'gossip_cluster_messages_total{instance="a", event="missed"}', values: '0 0 1x5'}
       - {series: 'gossip_cluster_messages_total{instance="b", event="unreadable"}', values: '0 0 1x5'}
@@ -393,7 +368,6 @@ tests:
           - {labels: '{alertname="GossipListenersFail"}', value: 1}
 
   - name: a summary names the members concerned, once
-    interval: 1m
     input_series:
       - {series: 'gossip_problems{instance="a", kind="tcp-blocked", member="c", gossip_cluster="shop"}', values: '1x5'}
       - {series: 'gossip_problems{instance="b", kind="tcp-blocked", member="c", gossip_cluster="shop"}', values: '1x5'}

@@ -1,7 +1,6 @@
 package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossip.membership.Problem;
 import java.io.IOException;
@@ -9,34 +8,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** Checks when the alerts fire, and where they lead an operator. */
 @Tag("slow")
 class AlertRulesTest {
   private static final Path FOLDER = Path.of("..", "docs", "observability");
+  private static final Path RULES = FOLDER.resolve("prometheus-rules.yml");
   private static final Path CASES = Path.of("src", "test", "prometheus", "rules-test.yml");
 
-  @Test
-  void alertsFireForTroublesAndForNothingElse(@TempDir Path folder) throws Exception {
-    Path output = folder.resolve("output");
-    Process promtool = startPromtool(output);
-    try {
-      assertThat(promtool.waitFor(2, TimeUnit.MINUTES)).isTrue();
-      assertThat(promtool.exitValue()).as(Files.readString(output)).isZero();
-    } finally {
-      promtool.destroyForcibly();
-    }
+  @ParameterizedTest
+  @MethodSource("io.gossip.spring.cluster.Scrape#all")
+  void alertsFireForTroublesAndForNothingElse(Scrape scrape, @TempDir Path folder) throws Exception {
+    Promtool.verify(Files.readString(RULES), cases(), scrape, folder);
   }
 
   @Test
   void everyAlertFiresInSomeCase() throws IOException {
-    assertThat(found("alertname=\"(\\w+)\"", Files.readString(CASES))).containsAll(names());
+    String expected = cases().findValuesAsString("labels").toString();
+    assertThat(found("alertname=\"(\\w+)\"", expected)).containsAll(names());
   }
 
   @Test
@@ -70,15 +66,8 @@ class AlertRulesTest {
     }
   }
 
-  private static Process startPromtool(Path output) {
-    try {
-      return new ProcessBuilder("promtool", "test", "rules", CASES.toString())
-          .redirectErrorStream(true)
-          .redirectOutput(output.toFile())
-          .start();
-    } catch (IOException e) {
-      return abort("promtool is not installed: " + e.getMessage());
-    }
+  private static JsonNode cases() throws IOException {
+    return ObservabilityFilesTest.yaml(Files.readString(CASES));
   }
 
   private static List<String> names() throws IOException {
@@ -86,7 +75,7 @@ class AlertRulesTest {
   }
 
   private static List<JsonNode> alerts() throws IOException {
-    return ObservabilityFilesTest.rules(Files.readString(FOLDER.resolve("prometheus-rules.yml")))
+    return ObservabilityFilesTest.rules(Files.readString(RULES))
         .stream()
         .filter(rule -> rule.has("alert"))
         .toList();

@@ -77,10 +77,14 @@ class ObservabilityFilesTest {
     SCRAPED.clear();
   }
 
-  static List<JsonNode> rules(String text) {
+  static JsonNode yaml(String text) {
     Object file = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    return JsonMapper.shared().valueToTree(file);
+  }
+
+  static List<JsonNode> rules(String text) {
     List<JsonNode> all = new ArrayList<>();
-    for (JsonNode group : JsonMapper.shared().valueToTree(file).path("groups")) {
+    for (JsonNode group : yaml(text).path("groups")) {
       assertThat(group.path("name").asString()).isNotBlank();
       group.path("rules").forEach(all::add);
     }
