@@ -101,7 +101,7 @@ groups:
         expr: >-
           max by (gossip_cluster) (
           gossip_members{state="failed"} - min_over_time(gossip_members{state="failed"}[15m])
-          > on (gossip_cluster, application, instance) 0.25 * (max_over_time(gossip_members{state="alive"}[15m]) >= 8)
+          > ignoring (state) 0.25 * (max_over_time(gossip_members{state="alive"}[15m]) >= 8)
           and on (gossip_cluster, application, instance) gossip_members{state="alive"} < 0.75 * max_over_time(gossip_members{state="alive"}[15m])
           unless on (gossip_cluster, application, instance) gossip_problems{kind=~"isolated|address-unreachable"} == 1
           )
@@ -115,19 +115,24 @@ groups:
             More than a quarter of the members failed within 15 minutes, and were not replaced. The log of each remaining member names them, with the
             evidence.
           runbook_url: docs/observability/ALERTS.md#gossipmemberslost
+      - record: cluster_service_status:gossip_service_instances:max
+        # If the target has a label `service`, as with a ServiceMonitor, ours is `exported_service`. The copy in `target` keeps the series of a pod
+        # behind two Kubernetes services apart. Alerts take the service only from this rule.
+        expr: >-
+          max by (gossip_cluster, service, status) (
+          label_replace(label_replace(gossip_service_instances, "target", "$1", "service", "(.+)"), "service", "$1", "exported_service", "(.+)")
+          unless on (gossip_cluster, application, instance) gossip_phase{phase=~"isolated|left"} == 1
+          )
       - alert: GossipServiceWithoutInstances
         # A service whose instances have left on purpose causes no alert. ALERTS keeps the alert when the failure is no longer recent.
         expr: >-
-          max by (gossip_cluster, service) (
-          gossip_service_instances{status="up"}
-          unless on (gossip_cluster, application, instance) gossip_phase{phase=~"isolated|left"} == 1
-          ) == 0
+          max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="up"}) == 0
           and on (gossip_cluster, service) (
-          gossip_service_instances{status="down"} > 0
-          or max_over_time(gossip_service_instances{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
-          gossip_service_instances{status="out-of-service"} > 0
-          or max_over_time(gossip_service_instances{status="up"}[2m]) > 0
-          and on (gossip_cluster, application, instance) increase(gossip_member_events_total{type="failed"}[2m]) > 0
+          cluster_service_status:gossip_service_instances:max{status="down"} > 0
+          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
+          cluster_service_status:gossip_service_instances:max{status="out-of-service"} > 0
+          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[2m]) > 0
+          and on (gossip_cluster) increase(gossip_member_events_total{type="failed"}[2m]) > 0
           or ALERTS{alertname="GossipServiceWithoutInstances"}
           ))
         for: 1m
@@ -531,8 +536,8 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnotready
       - alert: GossipInstancesDown
         expr: >-
-          max by (gossip_cluster, service) (gossip_service_instances{status="down"}) > 0
-          unless max by (gossip_cluster, service) (gossip_service_instances{status="up"}) == 0
+          max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="down"}) > 0
+          unless max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="up"}) == 0
         for: 1m
         labels:
           severity: warning

@@ -205,68 +205,98 @@ tests:
 
   - name: a job that has left is no trouble, even if a member fails later
     input_series:
+      - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
       - {series: 'gossip_service_instances{instance="a", service="job", status="up"}', values: '1 0x20'}
       - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0x5 1x9'}
     promql_expr_test:
-      - expr: *firing
+      - expr: &services count by (alertname, service) (ALERTS{alertstate="firing"})
         eval_time: 3m
         exp_samples: []
-      - expr: *firing
+      - expr: *services
         eval_time: 7m
         exp_samples: []
 
   - name: a service that has crashed alerts until it is back
     input_series:
+      - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '2 0x30 1'}
       - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 2x40'}
     promql_expr_test:
-      - expr: *firing
+      - expr: *services
         eval_time: 2m
         exp_samples:
-          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
-      - expr: *firing
+          - {labels: '{alertname="GossipServiceWithoutInstances", service="books"}', value: 1}
+      - expr: *services
         eval_time: 30m
         exp_samples:
-          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
-      - expr: *firing
+          - {labels: '{alertname="GossipServiceWithoutInstances", service="books"}', value: 1}
+      - expr: *services
         eval_time: 33m
         exp_samples: []
 
   - name: instances out of service alert only if none is left
     input_series:
+      - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="out-of-service"}', values: '1x4 2x5'}
     promql_expr_test:
-      - expr: *firing
+      - expr: *services
         eval_time: 4m
         exp_samples: []
-      - expr: *firing
+      - expr: *services
         eval_time: 7m
         exp_samples:
-          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+          - {labels: '{alertname="GossipServiceWithoutInstances", service="books"}', value: 1}
 
   - name: instances that are down give one alert
     input_series:
+      - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x4 2x5'}
     promql_expr_test:
-      - expr: *firing
+      - expr: *services
         eval_time: 4m
         exp_samples:
-          - {labels: '{alertname="GossipInstancesDown"}', value: 1}
-      - expr: *firing
+          - {labels: '{alertname="GossipInstancesDown", service="books"}', value: 1}
+      - expr: *services
         eval_time: 7m
         exp_samples:
-          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+          - {labels: '{alertname="GossipServiceWithoutInstances", service="books"}', value: 1}
 
   - name: a service that was never up alerts when it is down
     input_series:
+      - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
       - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x5'}
     promql_expr_test:
-      - expr: *firing
+      - expr: *services
         eval_time: 2m
         exp_samples:
-          - {labels: '{alertname="GossipInstancesDown"}', value: 1}
+          - {labels: '{alertname="GossipInstancesDown", service="books"}', value: 1}
+
+  - name: a member that is isolated does not report services
+    input_series:
+      - {series: 'gossip_phase{instance="a", phase="isolated"}', values: '0 1x5'}
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '2 0x5'}
+      - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 2x5'}
+    promql_expr_test:
+      - expr: *services
+        eval_time: 4m
+        exp_samples: []
+
+  - name: a pod behind two Kubernetes services gives each alert once
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", pod="a", service="web", exported_service="books", status="down"}', values: '1x3'}
+      - {series: 'gossip_service_instances{instance="a", pod="a", service="headless", exported_service="books", status="down"}', values: '1x3'}
+      - {series: 'gossip_members{instance="a", pod="a", service="web", state="alive"}', values: '10 6x2'}
+      - {series: 'gossip_members{instance="a", pod="a", service="web", state="failed"}', values: '0 4x2'}
+      - {series: 'gossip_members{instance="a", pod="a", service="headless", state="alive"}', values: '10 6x2'}
+      - {series: 'gossip_members{instance="a", pod="a", service="headless", state="failed"}', values: '0 4x2'}
+    promql_expr_test:
+      - expr: *services
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="GossipInstancesDown", service="books"}', value: 1}
+          - {labels: '{alertname="GossipMembersLost"}', value: 1}
 
   - name: one refused packet is no trouble
     input_series:
