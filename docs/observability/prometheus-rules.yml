@@ -3,6 +3,8 @@
 # They group by `gossip_cluster` (gossip.cluster-name, a tag of each meter), by `application` (management.metrics.tags.application), by `member`
 # (a node id) and by `instance`, a label of Prometheus. A meter without a value is NaN, which causes no alert.
 #
+# Scrapes may be a minute apart. So a range spans at least two minutes, and a problem that ends after a minute has no `for`.
+#
 # Many members report the same trouble of the network. It gives one alert for the cluster, whose summary looks up the members.
 groups:
   - name: gossip-records
@@ -82,7 +84,7 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnoseedreachable
       - alert: GossipMembersSuspectForLong
         expr: >-
-          max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[1m])) > 0
+          max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[2m])) > 0
           unless on (gossip_cluster) cluster:gossip_known_cause:max2m
           unless on (gossip_cluster) gossip_zones_unreachable > 0
         for: 2m
@@ -257,10 +259,10 @@ groups:
             It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it stood still or its answers were lost.
           runbook_url: docs/observability/ALERTS.md#gossipfalsedeaths
       - alert: GossipProcessPauses
+        # The offset waits for a scrape that shows whether the member was declared dead.
         expr: >-
-          max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"}) == 1
-          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="declared-dead"}[1m]) == 1
-        for: 15s
+          max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"} offset 1m) == 1
+          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="declared-dead"}[2m]) == 1
         labels:
           severity: info
         annotations:
@@ -270,7 +272,6 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipprocesspauses
       - alert: GossipNodeFailed
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="node-failed"}) == 1
-        for: 15s
         labels:
           severity: warning
         annotations:
@@ -280,7 +281,6 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnodefailed
       - alert: GossipNoSockets
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="no-sockets"}) == 1
-        for: 15s
         labels:
           severity: warning
         annotations:
@@ -290,7 +290,7 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnosockets
       - alert: GossipFlapping
         # The problem is absent while the member is dead.
-        expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[1m])) == 1
+        expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[2m])) == 1
         labels:
           severity: warning
         annotations:

@@ -10,9 +10,6 @@ tests:
       - {series: 'gossip_problems{instance="d", kind="address-unreachable", member="d"}', values: '1 1 0'}
       - {series: 'gossip_problems{instance="e", kind="not-ready", member="e"}', values: '1 1 0'}
       - {series: 'gossip_problems{instance="f", kind="listener-blocked", member="f"}', values: '1 1 0'}
-      - {series: 'gossip_problems{instance="g", kind="paused", member="g"}', values: '1 1 0'}
-      - {series: 'gossip_problems{instance="m", kind="node-failed", member="m"}', values: '1 1 0'}
-      - {series: 'gossip_problems{instance="n", kind="no-sockets", member="n"}', values: '1 1 0'}
     promql_expr_test:
       - expr: &firing count by (alertname, member) (ALERTS{alertstate="firing"})
         eval_time: 0m
@@ -26,11 +23,27 @@ tests:
           - {labels: '{alertname="GossipAddressUnreachable", member="d"}', value: 1}
           - {labels: '{alertname="GossipNotReady", member="e"}', value: 1}
           - {labels: '{alertname="GossipListenerBlocked", member="f"}', value: 1}
-          - {labels: '{alertname="GossipProcessPauses", member="g"}', value: 1}
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+
+  - name: a problem that is reported for only a minute has an alert
+    input_series:
+      - {series: 'gossip_problems{instance="g", kind="paused", member="g"}', values: '0 1 stale'}
+      - {series: 'gossip_problems{instance="m", kind="node-failed", member="m"}', values: '0 1 stale'}
+      - {series: 'gossip_problems{instance="n", kind="no-sockets", member="n"}', values: '0 1 stale'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
           - {labels: '{alertname="GossipNodeFailed", member="m"}', value: 1}
           - {labels: '{alertname="GossipNoSockets", member="n"}', value: 1}
       - expr: *firing
         eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipProcessPauses", member="g"}', value: 1}
+      - expr: *firing
+        eval_time: 3m
         exp_samples: []
 
   - name: a trouble of a called service gives one alert for all its callers, unless it is brief
@@ -108,6 +121,37 @@ tests:
           - {labels: '{alertname="GossipFalseDeaths", member="a"}', value: 1}
       - expr: *firing
         eval_time: 2m
+        exp_samples: []
+
+  - name: a long pause gives one alert also if the death is scraped later
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="paused", member="a"}', values: '0 1 stale'}
+      - {series: 'gossip_problems{instance="a", kind="declared-dead", member="a"}', values: '_ _ 1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, member) (max_over_time(ALERTS{alertstate="firing"}[5m]))
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GossipFalseDeaths", member="a"}', value: 1}
+
+  - name: a member that flaps keeps its alert while a scrape finds it dead
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="flapping", member="d"}', values: '1 stale 1 stale'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m45s
+        exp_samples:
+          - {labels: '{alertname="GossipFlapping", member="d"}', value: 1}
+      - expr: *firing
+        eval_time: 5m
+        exp_samples: []
+
+  - name: brief suspicions at different instances are not a long one
+    input_series:
+      - {series: 'gossip_members{instance="a", state="suspect"}', values: '0 1 0 1 0 1'}
+      - {series: 'gossip_members{instance="b", state="suspect"}', values: '0 0 1 0 1 0'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
         exp_samples: []
 
   - name: a cut between zones still has an alert after the hold
