@@ -46,6 +46,52 @@ tests:
         eval_time: 3m
         exp_samples: []
 
+  - name: a healthy cluster with a single crash has recorded figures and no alert
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="not-joined", member="none"}', values: '0x12'}
+      - {series: 'gossip_phase{instance="a", phase="joined"}', values: '1x12'}
+      - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '1x12'}
+      - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x12'}
+      - {series: 'gossip_members{instance="a", state="alive"}', values: '10 9x11'}
+      - {series: 'gossip_members{instance="a", state="suspect"}', values: '0x12'}
+      - {series: 'gossip_members{instance="a", state="failed"}', values: '0 1x11'}
+      - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 1x11'}
+      - {series: 'gossip_member_events_total{instance="a", type="updated"}', values: '0+1x12'}
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '3 2x11'}
+      - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '0x12'}
+      - {series: 'gossip_zones_unreachable{instance="a"}', values: '0x12'}
+      - {series: 'gossip_false_positives_total{instance="a", kind="suspicion"}', values: '0 1x11'}
+      - {series: 'gossip_local_health{instance="a"}', values: '1x12'}
+      - {series: 'gossip_view_agreement{instance="a"}', values: '0.9x12'}
+      - {series: 'gossip_convergence_lag_seconds{instance="a", quantile="0.99"}', values: '2x12'}
+      - {series: 'gossip_convergence_holding{instance="a"}', values: 'NaNx12'}
+      - {series: 'gossip_rounds_capped_total{instance="a"}', values: '0+1x12'}
+      - {series: 'gossip_broadcasts_dropped_total{instance="a"}', values: '0x12'}
+      - {series: 'gossip_network_io_bytes_total{instance="a", direction="sent"}', values: '0+6000x12'}
+      - {series: 'gossip_refused_total{instance="a", reason="replayed"}', values: '0 1x11'}
+      - {series: 'gossip_refused_total{instance="a", reason="malformed"}', values: '0+60x12'}
+      - {series: 'gossip_settings_file_problems{instance="a"}', values: '0x12'}
+      - {series: 'gossip_settings_keys{instance="a", state="refused"}', values: '0x12'}
+      - {series: 'gossip_revocation_stale{instance="a"}', values: '0x12'}
+      - {series: 'gossip_revocation_failures_total{instance="a", part="file"}', values: '0x12'}
+      - {series: 'gossip_events_dropped_total{instance="a"}', values: '0x12'}
+      - {series: 'gossip_listeners_failed_total{instance="a"}', values: '0x12'}
+      - {series: 'gossip_events_dispatch_seconds_count{instance="a", outcome="failure"}', values: '0x12'}
+      - {series: 'gossip_cluster_messages_total{instance="a", event="missed"}', values: '0x12'}
+      - {series: 'gossip_engine_faults_total{instance="a"}', values: '0x12'}
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[15m])
+        eval_time: 12m
+        exp_samples: []
+      - expr: round(cluster_application_direction:gossip_network_io_bytes:rate5m, 50)
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{direction="sent"}', value: 100}
+      - expr: sum(cluster_application:gossip_view_agreement:avg)
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{}', value: 0.9}
+
   - name: a trouble of a called service gives one alert for all its callers, unless it is brief
     input_series:
       - {series: 'gossip_problems{instance="a", kind="service-fails", member="stock"}', values: '1 1 1 0'}
