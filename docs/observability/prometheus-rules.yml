@@ -488,6 +488,27 @@ groups:
           description: >-
             /actuator/gossiptraffic (management.endpoints.web.exposure.include=gossiptraffic) of a caller has the last failed calls, and so has its log.
           runbook_url: docs/observability/ALERTS.md#gossipservicefails
+      - alert: GossipRequestsFail
+        # Spring Boot's meter has no cluster; gossip_phase of the same process gives it one.
+        expr: >-
+          (sum by (gossip_cluster, application) (
+          group by (gossip_cluster, application, instance) (gossip_phase) * on (application, instance) group_left
+          sum by (application, instance) (increase(http_server_requests_seconds_count{uri!~"/actuator.*", outcome="SERVER_ERROR"}[3m]))
+          ) >= 5)
+          / sum by (gossip_cluster, application) (
+          group by (gossip_cluster, application, instance) (gossip_phase) * on (application, instance) group_left
+          sum by (application, instance) (increase(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m]))
+          ) > 0.1
+          unless on (gossip_cluster, application) label_replace(gossip_problems{kind="service-fails"} == 1, "application", "$1", "member", "(.+)")
+        for: 4m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.application }} answers {{ $value | humanizePercentage }} of its requests with a server error'
+          description: >-
+            Its log has the cause, and http_server_requests_seconds_count the paths and instances. Look for what its instances share, such as a
+            database or a new version.
+          runbook_url: docs/observability/ALERTS.md#gossiprequestsfail
       - alert: GossipCalledServiceMissing
         # A caller that makes no further call reports this for a minute.
         expr: sum by (gossip_cluster, member) (gossip_problems{kind="no-instance"}) > 0

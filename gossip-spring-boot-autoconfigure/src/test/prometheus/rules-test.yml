@@ -110,6 +110,53 @@ tests:
         eval_time: 3m
         exp_samples: []
 
+  - name: a service that fails a large part of its requests has an alert in its own cluster, until that ends
+    input_series:
+      - {series: 'gossip_phase{gossip_cluster="c", application="stock", instance="a", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/apples", outcome="SERVER_ERROR"}', values: '0+20x6 120x5'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/apples", outcome="SUCCESS"}', values: '0+80x12'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/actuator/health", outcome="SUCCESS"}', values: '0+900x12'}
+      - {series: 'gossip_phase{gossip_cluster="other", application="stock", instance="b", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="b", uri="/apples", outcome="SUCCESS"}', values: '0+900x12'}
+    promql_expr_test:
+      - expr: &applications count by (alertname, gossip_cluster, application) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GossipRequestsFail", gossip_cluster="c", application="stock"}', value: 1}
+      - expr: *applications
+        eval_time: 9m
+        exp_samples: []
+
+  - name: failed requests are no alert if they are rare, few, brief, the client's fault, health checks, or outside the cluster
+    input_series:
+      - {series: 'gossip_phase{gossip_cluster="c", application="rare", instance="a", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="rare", instance="a", uri="/", outcome="SERVER_ERROR"}', values: '0+50x8'}
+      - {series: 'http_server_requests_seconds_count{application="rare", instance="a", uri="/", outcome="SUCCESS"}', values: '0+950x8'}
+      - {series: 'gossip_phase{gossip_cluster="c", application="few", instance="b", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="few", instance="b", uri="/", outcome="SERVER_ERROR"}', values: '0+1x8'}
+      - {series: 'gossip_phase{gossip_cluster="c", application="brief", instance="c", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="brief", instance="c", uri="/", outcome="SERVER_ERROR"}', values: '0 0 900x6'}
+      - {series: 'gossip_phase{gossip_cluster="c", application="asked-wrongly", instance="d", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="asked-wrongly", instance="d", uri="/", outcome="CLIENT_ERROR"}', values: '0+900x8'}
+      - {series: 'gossip_phase{gossip_cluster="c", application="down", instance="e", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="down", instance="e", uri="/actuator/health", outcome="SERVER_ERROR"}', values: '0+900x8'}
+      - {series: 'http_server_requests_seconds_count{application="outside", instance="f", uri="/", outcome="SERVER_ERROR"}', values: '0+900x8'}
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[10m])
+        eval_time: 8m
+        exp_samples: []
+
+  - name: a service that fails all calls has one alert
+    input_series:
+      - {series: 'gossip_phase{gossip_cluster="c", application="stock", instance="a", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/apples", outcome="SERVER_ERROR"}', values: '0+900x8'}
+      - {series: 'gossip_problems{gossip_cluster="c", application="shop", instance="b", kind="service-fails", member="stock"}', values: '1x8'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceFails", member="stock"}', value: 1}
+
   - name: a trouble of the network gives one alert for all who report it
     input_series:
       - {series: 'gossip_problems{instance="a", kind="network-cut", member="a"}', values: '1x20'}

@@ -1,8 +1,12 @@
 package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.membership.Problem;
+import io.gossip.spring.Cluster;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
 /** Checks when the alerts fire, and where they lead an operator. */
@@ -25,8 +33,30 @@ class AlertRulesTest {
 
   @ParameterizedTest
   @MethodSource("io.gossip.spring.cluster.Scrape#all")
-  void alertsFireForTroublesAndForNothingElse(Scrape scrape, @TempDir Path folder) throws Exception {
+  void alertsFireForTroublesAndForNothingElse(Scrape scrape, @TempDir Path folder)
+      throws Exception {
     Promtool.verify(Files.readString(RULES), cases(), scrape, folder);
+  }
+
+  @Test
+  void springBootCountsFailedRequestsWithTheLabelsOfTheCases() {
+    try (Cluster cluster = new Cluster()) {
+      var stock = cluster.web(Failing.class, "stock", "management.metrics.tags.application=stock");
+      var meters = stock.getBean(PrometheusMeterRegistry.class);
+
+      RestClient.create()
+          .get()
+          .uri("http://127.0.0.1:{port}/apples", Cluster.webPort(stock))
+          .exchange((request, response) -> response.getStatusCode());
+
+      await()
+          .atMost(Cluster.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(found("http_server_requests_seconds_count(.+)", meters.scrape()))
+                  .singleElement(STRING)
+                  .contains(
+                      "application=\"stock\"", "uri=\"/apples\"", "outcome=\"SERVER_ERROR\""));
+    }
   }
 
   @Test
@@ -75,13 +105,21 @@ class AlertRulesTest {
   }
 
   private static List<JsonNode> alerts() throws IOException {
-    return ObservabilityFilesTest.rules(Files.readString(RULES))
-        .stream()
+    return ObservabilityFilesTest.rules(Files.readString(RULES)).stream()
         .filter(rule -> rule.has("alert"))
         .toList();
   }
 
   private static List<String> found(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  @RestController
+  static final class Failing {
+
+    @GetMapping("/apples")
+    ResponseEntity<Void> apples() {
+      return ResponseEntity.internalServerError().build();
+    }
   }
 }

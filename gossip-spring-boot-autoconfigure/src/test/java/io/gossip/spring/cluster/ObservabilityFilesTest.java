@@ -37,8 +37,13 @@ class ObservabilityFilesTest {
   /** The query of a dashboard variable: the values of one label. */
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
 
-  private static final Pattern AGGREGATION = Pattern.compile("(?<![:\\w])(?:sum|max|min|avg)\\b");
-  private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on) \\(gossip_cluster\\b");
+  private static final Pattern AGGREGATION =
+      Pattern.compile("(?<![:\\w])(?:sum|max|min|avg|group)\\b");
+
+  /** Keeps clusters apart: by their name, or by the process, which is in only one. */
+  private static final Pattern GROUPING =
+      Pattern.compile("\\b(?:by|on) \\((?:gossip_cluster\\b|application, instance\\))");
+
   private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
   private static final Pattern TEMPLATE = Pattern.compile("\\$labels\\.(\\w+)");
 
