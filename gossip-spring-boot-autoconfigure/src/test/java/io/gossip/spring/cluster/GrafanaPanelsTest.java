@@ -37,8 +37,7 @@ class GrafanaPanelsTest {
   private final List<Map<String, String>> series = new ArrayList<>();
   private final List<Map<String, Object>> checks = new ArrayList<>();
 
-  @TempDir
-  Path folder;
+  @TempDir Path folder;
 
   @BeforeAll
   static void scrape() throws IOException {
@@ -56,11 +55,13 @@ class GrafanaPanelsTest {
       labels.putAll(Map.of(Observed.CLUSTER, CLUSTER, "instance", "a"));
       given(Scrape.series(sample.name(), labels), RISING);
     }
+    givenRequests("a", "/books", "SERVER_ERROR", RISING);
 
     for (JsonNode targets : dashboard.findValues("targets")) {
       for (JsonNode target : targets) {
         String data = "(%s) > -Inf".formatted(query(target));
-        for (var label : LEGEND.matcher(target.path("legendFormat").asString()).results().toList()) {
+        for (var label :
+            LEGEND.matcher(target.path("legendFormat").asString()).results().toList()) {
           data += " unless on (%s) vector(0)".formatted(label.group(1));
         }
         expect("group(%s)".formatted(data), Map.of("{}", 1));
@@ -76,15 +77,37 @@ class GrafanaPanelsTest {
     String up = "gossip_service_instances{gossip_cluster=\"shops\", status=\"up\", %s}";
     given(up.formatted("instance=\"a\", service=\"books\""), "3x5");
     given(up.formatted("instance=\"a\", service=\"shop\""), "2x5");
-    for (String service : List.of("web", "headless")) {
-      String labels = "instance=\"b\", pod=\"b\", service=\"%s\", exported_service=\"mail\"";
-      given(up.formatted(labels.formatted(service)), "1x5");
-    }
+    String mail = "instance=\"b\", pod=\"b\", exported_service=\"mail\"";
+    given(up.formatted(mail + ", service=\"web\""), "1x5");
+    given(up.formatted(mail + ", service=\"headless\""), "1x5");
 
     expect(
         query("Instances by service"),
         Map.of("{service=\"books\"}", 3, "{service=\"shop\"}", 2, "{service=\"mail\"}", 1));
     verify(scrape);
+  }
+
+  @ParameterizedTest
+  @MethodSource(SCRAPES)
+  void requestsCountOnlyForTheClusterAndWithoutHealthChecks(Scrape scrape) throws Exception {
+    String phase = "gossip_phase{gossip_cluster=\"%s\", application=\"shop\", instance=\"%s\"}";
+    given(phase.formatted(CLUSTER, "a"), "1x5");
+    givenRequests("a", "/books", "SERVER_ERROR", RISING);
+    givenRequests("a", "/books", "SUCCESS", "0+180x5");
+    givenRequests("a", "/actuator/health", "SERVER_ERROR", RISING);
+    given(phase.formatted("other", "b"), "1x5");
+    givenRequests("b", "/books", "SERVER_ERROR", RISING);
+
+    String shop = "{application=\"shop\"}";
+    expect("round(%s)".formatted(query("Requests")), Map.of(shop, 4));
+    expect("round(100 * %s)".formatted(query("Failed requests")), Map.of(shop, 25));
+    verify(scrape);
+  }
+
+  private void givenRequests(String instance, String uri, String outcome, String values) {
+    var labels =
+        Map.of("application", "shop", "instance", instance, "uri", uri, "outcome", outcome);
+    given(Scrape.series("http_server_requests_seconds_count", labels), values);
   }
 
   private void given(String name, String values) {

@@ -151,6 +151,7 @@ class ObservabilityFilesTest {
         .filteredOn(panel -> panel.path("type").asString().equals("row"))
         .extracting(panel -> panel.path("title").asString())
         .containsExactly(
+            "Problems and services",
             "Membership",
             "Detection",
             "Convergence",
