@@ -133,8 +133,8 @@ groups:
           cluster_service_status:gossip_service_instances:max{status="down"} > 0
           or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
           cluster_service_status:gossip_service_instances:max{status="out-of-service"} > 0
-          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[2m]) > 0
-          and on (gossip_cluster) increase(gossip_member_events_total{type="failed"}[2m]) > 0
+          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[3m]) > 0
+          and on (gossip_cluster) increase(gossip_member_events_total{type="failed"}[3m]) > 0
           or ALERTS{alertname="GossipServiceWithoutInstances"}
           ))
         for: 1m

@@ -371,6 +371,16 @@ tests:
         eval_time: 33m
         exp_samples: []
 
+  - name: a crash of a service is noticed although a scrape has failed
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '2 stale 0x5'}
+      - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 stale 2x5'}
+    promql_expr_test:
+      - expr: *services
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceWithoutInstances", service="books"}', value: 1}
+
   - name: instances out of service alert only if none is left
     input_series:
       - {series: 'gossip_service_instances{instance="a", service="shop", status="up"}', values: '1x40'}
