@@ -3,6 +3,8 @@
 # They group by `gossip_cluster` (gossip.cluster-name, a tag of each meter), by `application` (management.metrics.tags.application), by `member`
 # (a node id) and by `instance`, a label of Prometheus. A meter without a value is NaN, which causes no alert.
 #
+# Scrapes may be a minute apart. So a range spans at least two minutes, and a problem that ends after a minute has no `for`.
+#
 # Many members report the same trouble of the network. It gives one alert for the cluster, whose summary looks up the members.
 groups:
   - name: gossip-records
@@ -82,7 +84,7 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnoseedreachable
       - alert: GossipMembersSuspectForLong
         expr: >-
-          max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[1m])) > 0
+          max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[2m])) > 0
           unless on (gossip_cluster) cluster:gossip_known_cause:max2m
           unless on (gossip_cluster) gossip_zones_unreachable > 0
         for: 2m
@@ -101,7 +103,7 @@ groups:
         expr: >-
           max by (gossip_cluster) (
           gossip_members{state="failed"} - min_over_time(gossip_members{state="failed"}[15m])
-          > on (gossip_cluster, application, instance) 0.25 * (max_over_time(gossip_members{state="alive"}[15m]) >= 8)
+          > ignoring (state) 0.25 * (max_over_time(gossip_members{state="alive"}[15m]) >= 8)
           and on (gossip_cluster, application, instance) gossip_members{state="alive"} < 0.75 * max_over_time(gossip_members{state="alive"}[15m])
           unless on (gossip_cluster, application, instance) gossip_problems{kind=~"isolated|address-unreachable"} == 1
           )
@@ -115,19 +117,24 @@ groups:
             More than a quarter of the members failed within 15 minutes, and were not replaced. The log of each remaining member names them, with the
             evidence.
           runbook_url: docs/observability/ALERTS.md#gossipmemberslost
+      - record: cluster_service_status:gossip_service_instances:max
+        # If the target has a label `service`, as with a ServiceMonitor, ours is `exported_service`. The copy in `target` keeps the series of a pod
+        # behind two Kubernetes services apart. Alerts take the service only from this rule.
+        expr: >-
+          max by (gossip_cluster, service, status) (
+          label_replace(label_replace(gossip_service_instances, "target", "$1", "service", "(.+)"), "service", "$1", "exported_service", "(.+)")
+          unless on (gossip_cluster, application, instance) gossip_phase{phase=~"isolated|left"} == 1
+          )
       - alert: GossipServiceWithoutInstances
         # A service whose instances have left on purpose causes no alert. ALERTS keeps the alert when the failure is no longer recent.
         expr: >-
-          max by (gossip_cluster, service) (
-          gossip_service_instances{status="up"}
-          unless on (gossip_cluster, application, instance) gossip_phase{phase=~"isolated|left"} == 1
-          ) == 0
+          max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="up"}) == 0
           and on (gossip_cluster, service) (
-          gossip_service_instances{status="down"} > 0
-          or max_over_time(gossip_service_instances{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
-          gossip_service_instances{status="out-of-service"} > 0
-          or max_over_time(gossip_service_instances{status="up"}[2m]) > 0
-          and on (gossip_cluster, application, instance) increase(gossip_member_events_total{type="failed"}[2m]) > 0
+          cluster_service_status:gossip_service_instances:max{status="down"} > 0
+          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
+          cluster_service_status:gossip_service_instances:max{status="out-of-service"} > 0
+          or max_over_time(cluster_service_status:gossip_service_instances:max{status="up"}[3m]) > 0
+          and on (gossip_cluster) increase(gossip_member_events_total{type="failed"}[3m]) > 0
           or ALERTS{alertname="GossipServiceWithoutInstances"}
           ))
         for: 1m
@@ -252,10 +259,10 @@ groups:
             It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it stood still or its answers were lost.
           runbook_url: docs/observability/ALERTS.md#gossipfalsedeaths
       - alert: GossipProcessPauses
+        # The offset waits for a scrape that shows whether the member was declared dead.
         expr: >-
-          max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"}) == 1
-          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="declared-dead"}[1m]) == 1
-        for: 15s
+          max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"} offset 1m) == 1
+          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="declared-dead"}[2m]) == 1
         labels:
           severity: info
         annotations:
@@ -265,7 +272,6 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipprocesspauses
       - alert: GossipNodeFailed
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="node-failed"}) == 1
-        for: 15s
         labels:
           severity: warning
         annotations:
@@ -275,7 +281,6 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnodefailed
       - alert: GossipNoSockets
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="no-sockets"}) == 1
-        for: 15s
         labels:
           severity: warning
         annotations:
@@ -285,7 +290,7 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnosockets
       - alert: GossipFlapping
         # The problem is absent while the member is dead.
-        expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[1m])) == 1
+        expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[2m])) == 1
         labels:
           severity: warning
         annotations:
@@ -483,6 +488,27 @@ groups:
           description: >-
             /actuator/gossiptraffic (management.endpoints.web.exposure.include=gossiptraffic) of a caller has the last failed calls, and so has its log.
           runbook_url: docs/observability/ALERTS.md#gossipservicefails
+      - alert: GossipRequestsFail
+        # Spring Boot's meter has no cluster; gossip_phase of the same process gives it one.
+        expr: >-
+          (sum by (gossip_cluster, application) (
+          group by (gossip_cluster, application, instance) (gossip_phase) * on (application, instance) group_left
+          sum by (application, instance) (increase(http_server_requests_seconds_count{uri!~"/actuator.*", outcome="SERVER_ERROR"}[3m]))
+          ) >= 5)
+          / sum by (gossip_cluster, application) (
+          group by (gossip_cluster, application, instance) (gossip_phase) * on (application, instance) group_left
+          sum by (application, instance) (increase(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m]))
+          ) > 0.1
+          unless on (gossip_cluster, application) label_replace(gossip_problems{kind="service-fails"} == 1, "application", "$1", "member", "(.+)")
+        for: 4m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.application }} answers {{ $value | humanizePercentage }} of its requests with a server error'
+          description: >-
+            Its log has the cause, and http_server_requests_seconds_count the paths and instances. Look for what its instances share, such as a
+            database or a new version.
+          runbook_url: docs/observability/ALERTS.md#gossiprequestsfail
       - alert: GossipCalledServiceMissing
         # A caller that makes no further call reports this for a minute.
         expr: sum by (gossip_cluster, member) (gossip_problems{kind="no-instance"}) > 0
@@ -531,8 +557,8 @@ groups:
           runbook_url: docs/observability/ALERTS.md#gossipnotready
       - alert: GossipInstancesDown
         expr: >-
-          max by (gossip_cluster, service) (gossip_service_instances{status="down"}) > 0
-          unless max by (gossip_cluster, service) (gossip_service_instances{status="up"}) == 0
+          max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="down"}) > 0
+          unless max by (gossip_cluster, service) (cluster_service_status:gossip_service_instances:max{status="up"}) == 0
         for: 1m
         labels:
           severity: warning

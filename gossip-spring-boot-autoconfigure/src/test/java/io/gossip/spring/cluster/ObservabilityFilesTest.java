@@ -37,8 +37,13 @@ class ObservabilityFilesTest {
   /** The query of a dashboard variable: the values of one label. */
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
 
-  private static final Pattern AGGREGATION = Pattern.compile("(?<![:\\w])(?:sum|max|min|avg)\\b");
-  private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on) \\(gossip_cluster\\b");
+  private static final Pattern AGGREGATION =
+      Pattern.compile("(?<![:\\w])(?:sum|max|min|avg|group)\\b");
+
+  /** Keeps clusters apart: by their name, or by the process, which is in only one. */
+  private static final Pattern GROUPING =
+      Pattern.compile("\\b(?:by|on) \\((?:gossip_cluster\\b|application, instance\\))");
+
   private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
   private static final Pattern TEMPLATE = Pattern.compile("\\$labels\\.(\\w+)");
 
@@ -77,10 +82,14 @@ class ObservabilityFilesTest {
     SCRAPED.clear();
   }
 
-  static List<JsonNode> rules(String text) {
+  static JsonNode yaml(String text) {
     Object file = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    return JsonMapper.shared().valueToTree(file);
+  }
+
+  static List<JsonNode> rules(String text) {
     List<JsonNode> all = new ArrayList<>();
-    for (JsonNode group : JsonMapper.shared().valueToTree(file).path("groups")) {
+    for (JsonNode group : yaml(text).path("groups")) {
       assertThat(group.path("name").asString()).isNotBlank();
       group.path("rules").forEach(all::add);
     }
@@ -142,6 +151,7 @@ class ObservabilityFilesTest {
         .filteredOn(panel -> panel.path("type").asString().equals("row"))
         .extracting(panel -> panel.path("title").asString())
         .containsExactly(
+            "Problems and services",
             "Membership",
             "Detection",
             "Convergence",
