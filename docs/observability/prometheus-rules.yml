@@ -499,7 +499,7 @@ groups:
           group by (gossip_cluster, application, instance) (gossip_phase) * on (application, instance) group_left
           sum by (application, instance) (increase(http_server_requests_seconds_count{uri!~"/actuator.*"}[3m]))
           ) > 0.1
-          unless on (gossip_cluster, application) label_replace(gossip_problems{kind="service-fails"} == 1, "application", "$1", "member", "(.+)")
+          unless on (gossip_cluster, application) label_replace(ALERTS{alertname="GossipServiceFails", alertstate="firing"}, "application", "$1", "member", "(.+)")
         for: 4m
         labels:
           severity: warning

@@ -146,6 +146,18 @@ tests:
         eval_time: 8m
         exp_samples: []
 
+  - name: a service that fails most calls has an alert, although callers now and then report that all fail
+    input_series:
+      - {series: 'gossip_phase{gossip_cluster="c", application="stock", instance="a", phase="joined"}', values: '1x12'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/apples", outcome="SERVER_ERROR"}', values: '0+800x8'}
+      - {series: 'http_server_requests_seconds_count{application="stock", instance="a", uri="/apples", outcome="SUCCESS"}', values: '0+200x8'}
+      - {series: 'gossip_problems{gossip_cluster="c", application="shop", instance="b", kind="service-fails", member="stock"}', values: '0 1 0 0 1 0 0 1 0'}
+    promql_expr_test:
+      - expr: *applications
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="GossipRequestsFail", gossip_cluster="c", application="stock"}', value: 1}
+
   - name: a service that fails all calls has one alert
     input_series:
       - {series: 'gossip_phase{gossip_cluster="c", application="stock", instance="a", phase="joined"}', values: '1x12'}
