@@ -2,6 +2,7 @@ package io.gossip.spring.revocation;
 
 import io.gossip.revocation.Revocation;
 import io.gossip.setting.SettingRefusedException;
+import io.gossip.spring.actuate.Bodies;
 import io.gossip.spring.service.RevocationText;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -35,8 +36,9 @@ public final class GossipRevocationsEndpoint {
 
   /** Returns the list; 404 if revocation is not in use. */
   @ReadOperation
-  public @Nullable RevocationsDescriptor revocations() {
-    return monitor == null ? null : monitor.describe();
+  @RegisterReflectionForBinding(RevocationsDescriptor.class) // the return type does not name it
+  public @Nullable Map<String, Object> revocations() {
+    return monitor == null ? null : Bodies.of(monitor.describe());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
+import io.gossip.spring.actuate.Bodies;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.settings.binding.LogLevels;
 import io.gossip.spring.settings.binding.SettingKeys;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -42,7 +44,8 @@ public final class GossipSettingsEndpoint {
   /**
    * The answer to a write: its {@link ClusterSettings.Receipt}, and what the members do with it.
    */
-  public record Written(boolean heldByOthers, boolean stored, SettingOutcome outcome) {}
+  public record Written(boolean heldByOthers, boolean stored, SettingOutcome outcome)
+      implements OperationResponseBody {}
 
   private static final int TIMED_OUT = 504;
   private static final int ACCEPTED = 202;
@@ -91,7 +94,7 @@ public final class GossipSettingsEndpoint {
    * @param service {@code null} for all members
    */
   @ReadOperation
-  public WebEndpointResponse<SettingOutcome> outcome(
+  public WebEndpointResponse<Map<String, Object>> outcome(
       @Selector(match = Selector.Match.ALL_REMAINING) String[] key,
       @Nullable String value,
       @Nullable String service,
@@ -101,7 +104,7 @@ public final class GossipSettingsEndpoint {
     OutcomeQuery query = new OutcomeQuery(this.service, keyOf(key), service);
     if (timeout == null) {
       return new WebEndpointResponse<>(
-          asShown(query.ask(value, OutcomeQuery.ROUND), value, shown),
+          Bodies.of(asShown(query.ask(value, OutcomeQuery.ROUND), value, shown)),
           query.lastWrite() == null
               ? WebEndpointResponse.STATUS_NOT_FOUND
               : WebEndpointResponse.STATUS_OK);
@@ -109,7 +112,7 @@ public final class GossipSettingsEndpoint {
     SettingOutcome outcome = query.await(value, timeout);
     int failure = outcome.refused().isEmpty() ? TIMED_OUT : CONFLICT;
     return new WebEndpointResponse<>(
-        asShown(outcome, value, shown),
+        Bodies.of(asShown(outcome, value, shown)),
         outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
   }
 

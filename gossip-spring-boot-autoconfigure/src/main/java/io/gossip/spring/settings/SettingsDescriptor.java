@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * The answer of {@code /actuator/gossipsettings}.
@@ -20,7 +21,8 @@ public record SettingsDescriptor(
     boolean fetched,
     List<Entry> settings,
     List<Conflict> conflicts,
-    @Nullable FileState file) {
+    @Nullable FileState file)
+    implements OperationResponseBody {
 
   /**
    * One setting.

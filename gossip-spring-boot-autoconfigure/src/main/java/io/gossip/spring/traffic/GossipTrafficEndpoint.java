@@ -62,7 +62,8 @@ public final class GossipTrafficEndpoint {
       boolean heldByOthers,
       boolean stored,
       List<String> tooOld,
-      List<String> warnings) {}
+      List<String> warnings)
+      implements OperationResponseBody {}
 
   /** Why nothing was changed or found, with the remedy. */
   public record Refusal(String message) {}

@@ -5,6 +5,7 @@ import io.gossip.spring.loadbalancer.calls.VersionCalls;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * The shares of one service, and what this application has seen of its calls.
@@ -16,7 +17,8 @@ public record TrafficDescriptor(
     String service,
     Map<String, Integer> shares,
     List<Version> versions,
-    List<FailedCall> failedCalls) {
+    List<FailedCall> failedCalls)
+    implements OperationResponseBody {
 
   /**
    * A version that has instances, a share, or calls. The figures are this application's.
