@@ -2,6 +2,7 @@ package io.gossip.spring.actuate;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.OutsideInstance;
 import java.util.Arrays;
@@ -97,7 +98,18 @@ record MemberQuery(
 
   /** Returns whether it asks for a service as a whole, whatever instances that has. */
   boolean selectsService(String name) {
-    return zone == null && state == null && member == null && isAbout(name) && search.finds(name);
+    return isForAnyMember() && isAbout(name) && search.finds(name);
+  }
+
+  /** Of an instance of another registry or a static list, only the calls may know the address. */
+  boolean selects(CalledInstance candidate) {
+    return isForAnyMember()
+        && isAbout(candidate.service())
+        && search.finds(candidate.service() + " " + candidate.instance());
+  }
+
+  private boolean isForAnyMember() {
+    return zone == null && state == null && member == null;
   }
 
   /** Returns whether it names no other service than this one. */

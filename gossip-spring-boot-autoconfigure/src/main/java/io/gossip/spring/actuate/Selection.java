@@ -75,8 +75,9 @@ record Selection(
     }
     outside.sort(Comparator.comparing(OutsideInstance::isRoutable));
 
-    List<ServiceSummaries.Found> services = summaries.finish(problems);
     CallTable calls = explanations.calls();
+    List<CalledInstance> called = calls == null ? List.of() : calls.called();
+    List<ServiceSummaries.Found> services = summaries.finish(problems, called);
     return new Selection(
         members,
         outside,
@@ -92,9 +93,7 @@ record Selection(
             .filter(each -> query.isAbout(each.service()))
             .sorted(Comparator.comparing(each -> each.reason() == Avoidance.DEPARTED))
             .toList(),
-        calls == null
-            ? List.of()
-            : calls.called().stream().filter(each -> query.isAbout(each.service())).toList());
+        called.stream().filter(each -> query.isAbout(each.service())).toList());
   }
 
   /** Dead members are listed for an hour, and must not use up the room for present troubles. */

@@ -5,6 +5,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Problem;
 import io.gossip.spring.actuate.explain.NotCalled;
 import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
@@ -71,6 +72,10 @@ final class ServiceSummaries {
     } else {
       tally.add(instance.service(), reason);
     }
+    if ((reason == null || reason == Avoidance.PASSED_OVER)
+        && explanations.reasons().errorOfFailing(instance) != null) {
+      tally.noteFailing();
+    }
     if (!member.status().isActive()) {
       tally.noteDeparture(since, member.status() == MemberStatus.DEAD);
     }
@@ -93,7 +98,7 @@ final class ServiceSummaries {
   }
 
   /** Returns them all, those in the worst condition first, and then by name. */
-  List<Found> finish(List<GossipDescriptor.Problem> problems) {
+  List<Found> finish(List<GossipDescriptor.Problem> problems, List<CalledInstance> called) {
     explanations
         .reasons()
         .countOthers()
@@ -115,6 +120,11 @@ final class ServiceSummaries {
             .map(GossipDescriptor.Problem::member)
             .collect(Collectors.toSet());
     failing.forEach(this::tally);
+    Set<String> found =
+        called.stream()
+            .filter(query::selects)
+            .map(each -> plain(each.service()))
+            .collect(Collectors.toSet());
     List<Found> all = new ArrayList<>();
     tallies.forEach((name, tally) ->
         all.add(
@@ -123,7 +133,7 @@ final class ServiceSummaries {
                     failing.contains(name),
                     explanations.shares().of(name),
                     calls == null ? null : calls.find(name)),
-                tally.isSelected || query.selectsService(name))));
+                tally.isSelected || found.contains(name) || query.selectsService(name))));
     all.sort(
         Comparator.comparing((Found each) -> each.summary.condition())
             .thenComparing(each -> each.summary.name()));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances all of them, without those whose member has left
  * @param callable those of them that this application would call
  * @param notCalled the others by the kind of reason, or by their status if that is not UP
+ * @param failing members whose calls fail or hang, and that are not in quarantine
  * @param left instances whose member has left, and is not forgotten yet
  * @param lastDeparture when the last of its members left or was declared dead
  * @param lastDeath when the last of its members was declared dead
@@ -25,6 +26,7 @@ public record ServiceSummary(
     int instances,
     int callable,
     Map<String, Integer> notCalled,
+    int failing,
     int left,
     @Nullable Instant lastDeparture,
     @Nullable Instant lastDeath,
@@ -41,7 +43,7 @@ public record ServiceSummary(
     /** It has or had instances with a port, and none can be called. */
     UNAVAILABLE,
     /**
-     * An instance is dead, DOWN or avoided for a fault, or one call in twenty has failed lately.
+     * An instance is dead, DOWN, failing or avoided for a fault, or many calls have failed lately.
      */
     DEGRADED,
     /** Nothing speaks against it. */

@@ -23,7 +23,7 @@ final class ServiceTally {
 
   /** The reasons that nobody has intended. */
   private static final Set<String> FAULTS =
-      Set.of("DEPARTED", "DOWN", "QUARANTINED", "CLOSED", "SUSPECTED", "FLAPPING", "PASSED_OVER");
+      Set.of("DEPARTED", "DOWN", "QUARANTINED", "CLOSED", "SUSPECTED", "FLAPPING");
 
   /** The reasons that do not keep the other applications from calling an instance. */
   private static final Set<String> OF_THIS_CALLER = Set.of("SELF", "UNLISTED");
@@ -47,6 +47,7 @@ final class ServiceTally {
   private final Map<@Nullable String, Count> versions = new HashMap<>();
   private final Map<String, Integer> lanes = new TreeMap<>();
   private boolean hasHadPort;
+  private int failing;
   private int left;
   private @Nullable Instant lastDeparture;
   private @Nullable Instant lastDeath;
@@ -72,6 +73,10 @@ final class ServiceTally {
       notCalled.merge(
           reason == Avoidance.NOT_UP ? instance.status().name() : reason.name(), 1, Integer::sum);
     }
+  }
+
+  void noteFailing() {
+    failing++;
   }
 
   void addLeft(ServiceRecord instance) {
@@ -114,6 +119,7 @@ final class ServiceTally {
         all.instances,
         all.callable,
         notCalled,
+        failing,
         left,
         lastDeparture,
         lastDeath,
@@ -134,7 +140,7 @@ final class ServiceTally {
     }
     boolean manyFail =
         calls.failures() >= LEAST_FAILURES && calls.failures() * CALLS_PER_FAILURE >= calls.calls();
-    return manyFail || !Collections.disjoint(notCalled.keySet(), FAULTS)
+    return manyFail || failing > 0 || !Collections.disjoint(notCalled.keySet(), FAULTS)
         ? Condition.DEGRADED
         : Condition.AVAILABLE;
   }

@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.spring.loadbalancer.calls.FailedCall;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import java.util.List;
 
 /** Puts into words what is wrong with the calls to a whole service. */
@@ -20,6 +21,21 @@ final class ServiceProblems {
               idOf(service),
               "All calls to " + service + " fail. The last one was " + outage,
               "Look in the log of that instance, and for a cause that all instances share, such as a database or a new version"));
+    }
+    int hanging = choice.calls().hangingCalls();
+    if (hanging > 0) {
+      return List.of(
+          new Problem(
+              Problem.Kind.SERVICE_FAILS,
+              idOf(service),
+              "No call to "
+                  + service
+                  + " has been answered for over "
+                  + ServiceCalls.HANG.toSeconds()
+                  + " s, and "
+                  + hanging
+                  + " calls wait",
+              "Take a thread dump of an instance, and look for what all of them wait for, such as a database. Give the client a read time-out"));
     }
     if (outage != null && !choice.hasInstances()) {
       return List.of(

@@ -311,6 +311,14 @@ final class InstanceCalls {
     };
   }
 
+  /** Returns what is wrong now: that a call waits for long, or else the last error. */
+  String presentError(long now) {
+    long waited = longestWait(now);
+    return error.isEmpty() || waited >= RESET_NANOS
+        ? "no answer within " + waited / 1_000_000 + " ms"
+        : error;
+  }
+
   /** Returns why the least busy choice prefers others; {@code null} if it does not. */
   @Nullable String whyPassedOver() {
     if (!busyness.isPassedOver || quarantine.isOn()) {

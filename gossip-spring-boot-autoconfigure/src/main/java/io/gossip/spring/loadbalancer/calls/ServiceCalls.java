@@ -30,6 +30,12 @@ public final class ServiceCalls {
   /** How long after its last call a service is in use. */
   private static final long IN_USE_NANOS = Duration.ofMinutes(1).toNanos();
 
+  /** A service hangs after so long without an answer. Its first long polls end sooner. */
+  public static final Duration HANG = Duration.ofSeconds(45);
+
+  private static final long HANG_NANOS = HANG.toNanos();
+  private static final int LEAST_HANGING = 5;
+
   /** The longest time between two comparisons, and the time while calls are overdue. */
   private static final long CALM_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -56,6 +62,7 @@ public final class ServiceCalls {
   private long calledAt;
   private long pauseUntil;
   private volatile long compareAt;
+  private long answeredAt;
   private volatile Map<Identity, Standing> standings = Map.of();
   private volatile boolean isChoosing;
 
@@ -85,6 +92,7 @@ public final class ServiceCalls {
     turns = new Turns(this, Long.hashCode(now / 1000)); // callers begin at different instances
     compareAt = now;
     pauseUntil = now;
+    answeredAt = now;
   }
 
   /** Returns the name of the service, in lower case. */
@@ -295,11 +303,32 @@ public final class ServiceCalls {
    */
   public synchronized @Nullable String errorOfFailing(Identity identity) {
     InstanceCalls instance = instances.find(identity);
+    if (instance == null || !(isInUse() || !instance.underWay.isEmpty())) {
+      return null;
+    }
     Standing standing = standings.get(identity);
-    boolean fails = standing == Standing.FAILING || standing == Standing.ON_TRIAL;
-    return instance == null || !fails || !isInUse()
-        ? null
-        : instance.error.isEmpty() ? "no answer" : instance.error;
+    boolean fails =
+        standing == Standing.FAILING
+            || standing == Standing.ON_TRIAL
+            || (instance.whyPassedOver() != null && instance.failures.inARow > 0);
+    return fails ? instance.presentError(now()) : null;
+  }
+
+  /** Returns how many calls wait, if the whole service has stopped answering; otherwise 0. */
+  public synchronized int hangingCalls() {
+    long now = now();
+    if (now - answeredAt < HANG_NANOS || !standings().containsValue(Standing.FAILING)) {
+      return 0;
+    }
+    List<Call> waiting =
+        instances.all().stream()
+            .flatMap(each -> each.underWay.stream())
+            .filter(each -> each.label.lane() == null && !each.waitsForCaller())
+            .toList();
+    return waiting.size() >= LEAST_HANGING
+            && waiting.stream().anyMatch(each -> now - each.since >= HANG_NANOS)
+        ? waiting.size()
+        : 0;
   }
 
   /** Returns the last failed calls, the newest first. */
@@ -440,6 +469,7 @@ public final class ServiceCalls {
       case ANSWERED, REJECTED -> {
         if (call.label.lane() == null) {
           failures.callSucceeded();
+          answeredAt = now;
         }
       }
       case FAILED, BROKEN, REFUSED -> fail(now, call, error);

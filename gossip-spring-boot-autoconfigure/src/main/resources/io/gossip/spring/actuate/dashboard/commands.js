@@ -14,8 +14,9 @@ function json(body) {
   return JSON.stringify(body).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-export function post(title, endpoint, body) {
-  return command(title, endpoint, `curl -H 'Content-Type: application/json' -d ${quoted(json(body))} ${quoted(urlOf(endpoint))}`);
+/** One request for each body, in this order. */
+export function post(title, endpoint, ...bodies) {
+  return command(title, endpoint, bodies.map((body) => `curl -H 'Content-Type: application/json' -d ${quoted(json(body))} ${quoted(urlOf(endpoint))}`).join(" &&\n"));
 }
 
 export function remove(title, endpoint, parameters, segment) {

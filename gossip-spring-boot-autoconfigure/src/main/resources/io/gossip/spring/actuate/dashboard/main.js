@@ -22,7 +22,7 @@ const LISTS = { member: "members", setting: "settings", node: "members" };
 
 /** The pause between two readings. A reading costs the application time for each member. */
 const PAUSE_MILLIS = 2000;
-const PAUSE_MILLIS_PER_MEMBER = 1;
+const PAUSE_MILLIS_PER_MEMBER = 2;
 
 /** The pause in a hidden tab, whose title must stay true, and while the browser might ask for a password. */
 const LONG_PAUSE_MILLIS = 30_000;
@@ -30,6 +30,8 @@ const LONG_PAUSE_MILLIS = 30_000;
 /** An answer that takes longer is missing. */
 const LATE_MILLIS = 3000;
 const TYPING_MILLIS = 200;
+
+const UNREADABLE = "The page cannot show the answer. If the application has a new version, reload the page.";
 
 let route = currentRoute();
 
@@ -57,23 +59,19 @@ async function refresh() {
   } else {
     take(answer, wanted);
   }
-  const pause = Math.max(PAUSE_MILLIS, PAUSE_MILLIS_PER_MEMBER * (last?.size ?? 0));
-  timer = isPaused ? undefined : setTimeout(refresh, document.hidden || needsSignIn ? LONG_PAUSE_MILLIS : pause);
+  timer = isPaused ? undefined : setTimeout(refresh, document.hidden || needsSignIn ? LONG_PAUSE_MILLIS : pause());
+}
+
+function pause() {
+  return Math.max(PAUSE_MILLIS, PAUSE_MILLIS_PER_MEMBER * (last?.size ?? 0));
 }
 
 function take(cluster, wanted) {
-  const former = last;
-  try {
-    const hasLeft = cluster.state === "LEFT" || cluster.state === "LEAVING";
-    const size = Object.values(cluster.counts).reduce((sum, each) => sum + each);
-    last = { cluster, route: wanted, size, readAt: Date.now(), at: hasLeft && former != null ? former.at : cluster.time };
-    outdateParts();
-    setOld(hasLeft ? `${cluster.self} has left the cluster, and learns nothing new.` : isPaused ? "The page is paused." : null);
-  } catch (error) {
-    console.error(error);
-    last = null;
-    setOld("The page cannot show the answer. If the application has a new version, reload the page.");
-  }
+  const hasLeft = cluster.state === "LEFT" || cluster.state === "LEAVING";
+  const size = Object.values(cluster.counts ?? {}).reduce((sum, each) => sum + each, 0);
+  last = { cluster, route: wanted, size, readAt: Date.now(), at: hasLeft && last != null ? last.at : cluster.time };
+  outdateParts();
+  setOld(hasLeft ? `${cluster.self} has left the cluster, and learns nothing new.` : isPaused ? "The page is paused." : null);
 }
 
 function setOld(why) {
@@ -82,6 +80,17 @@ function setOld(why) {
 }
 
 function draw() {
+  try {
+    drawLast();
+  } catch (error) {
+    console.error(error);
+    last = null;
+    whyOld = UNREADABLE;
+    drawLast();
+  }
+}
+
+function drawLast() {
   const isOld = whyOld != null;
   document.body.toggleAttribute("data-old", isOld);
   show(byId("old"), isOld && el("p", {}, mark("warn"), el("strong", {}, last == null ? "No data. " : ["Old data from ", time(last.at), ". "]), whyOld));
@@ -102,9 +111,19 @@ function draw() {
   show(byId("view"), el(
     "div",
     { "data-key": hrefOf({ ...route, search: "" }) },
-    isOfThisView ? VIEWS[route.view].draw(cluster, last.route, isOld ? null : draw) : note(isOld && !isPaused ? "This view cannot be read now." : "Loading…"),
+    isOfThisView ? drawView(isOld) : note(isOld && !isPaused ? "This view cannot be read now." : "Loading…"),
   ));
   readParts(draw);
+}
+
+/** A view that cannot be drawn must not take the verdict with it. */
+function drawView(isOld) {
+  try {
+    return VIEWS[route.view].draw(last.cluster, last.route, isOld ? null : draw);
+  } catch (error) {
+    console.error(error);
+    return note(UNREADABLE);
+  }
 }
 
 function followUrl() {
@@ -156,7 +175,7 @@ byId("pause").addEventListener("click", ({ target }) => {
 // Timers stand still while a tab is frozen or the computer sleeps.
 document.addEventListener("visibilitychange", () => {
   if (!document.hidden && !isPaused) {
-    if (last != null && Date.now() - last.readAt > 2 * LATE_MILLIS) {
+    if (last != null && Date.now() - last.readAt > pause() + LATE_MILLIS) {
       setOld(whyOld ?? "The page is reading again.");
     }
     refresh();

@@ -59,6 +59,7 @@ function summaries(all, search) {
       each.versions.filter(({ version }) => version != null || each.versions.length > 1).slice(0, VERSIONS_IN_A_ROW)
         .map((version) => el("div", {}, nameOf(version), el("span", { class: "quiet" }, ` × ${figure(version.instances)}`), shareOf(version, each) && el("strong", {}, ` ${shareOf(version, each)}`))),
       each.versions.length > VERSIONS_IN_A_ROW && aside("and more"),
+      restOf(each) > 0 && each.versions.every((version) => version.percent != null) && aside(`No version takes the other ${restOf(each)} %, so these get more.`),
     ]],
     all.some(({ lanes }) => Object.keys(lanes).length > 0) && ["Lanes", ({ lanes }) => Object.keys(lanes).join(", ")],
     ...CALLS,
@@ -80,7 +81,7 @@ function shareOf(version, summary) {
   return rest == null ? null : version.percent == null ? `the rest, ${rest} %` : `${version.percent} %`;
 }
 
-/** Members, outside instances, and those of other registries that are not called, in one shape. */
+/** Members, outside instances, and what is known of those of other registries, in one shape. */
 function instances(cluster, summary, search) {
   const avoided = Object.values(cluster.notCalled).flat();
   const rows = [
@@ -110,8 +111,16 @@ function instances(cluster, summary, search) {
       rows.push({ id: each.member, name: [each.member, aside("from another registry")], uri: each.uri, state: stateOfOther(each), because: each.because });
     }
   }
+  for (const { instance } of cluster.calls) {
+    const isMissing = /:\d+$/.test(instance) && !rows.some(({ id }) => id === instance);
+    if (isMissing && (isComplete || (search && matches(search, instance)))) {
+      rows.push({ id: instance, name: [instance, aside("no member")], state: { tone: "none", text: "called lately" } });
+    }
+  }
   const calls = new Map(cluster.calls.map((each) => [each.instance, each]));
-  const hasNoShare = ({ version }) => (summary.versions.find((each) => each.version == version)?.percent ?? restOf(summary)) === 0;
+  const percentOf = (version) => version?.percent ?? restOf(summary);
+  const hasNoShare = (row) => row.lane == null && percentOf(summary.versions.find(({ version }) => version == row.version)) === 0
+    && summary.versions.some((each) => each.callable > 0 && percentOf(each) > 0);
   return table(rows, ({ id }) => id, [
     ["Instance", ({ name }) => name],
     ["State", (row) => [
@@ -157,9 +166,23 @@ function versions(summary) {
       ["Can be called", (each) => `${figure(each.callable)} of ${figure(each.instances)}`],
       ...CALLS,
     ]),
-    named.map(({ version, percent: share }) => (share === 0
-      ? post(`Give version ${version} a tenth of the calls`, "gossiptraffic", { service: name, version, percent: 10 })
-      : post(`Withdraw version ${version}`, "gossiptraffic", { service: name, version, percent: 0 }))),
+    named.map((each) => commandsOf(each, summary)),
     hasShares && remove("Remove all shares", "gossiptraffic", {}, name),
   );
+}
+
+/** Only the commands that would do what their titles say. */
+function commandsOf(own, summary) {
+  const { version } = own;
+  const share = (of, number) => ({ service: summary.name, version: of.version, percent: number });
+  const others = summary.versions.filter((each) => each !== own);
+  const free = (restOf(summary) ?? 100) + (own.percent ?? 0);
+  const hasSubstitute = others.some((each) => each.callable > 0 && (each.percent ?? free) > 0);
+  return [
+    own.percent !== 0 && hasSubstitute && post(`Withdraw version ${version}`, "gossiptraffic", share(own, 0)),
+    own.percent !== 10 && own.callable > 0 && free >= 10 && others.some((each) => each.callable > 0 && (each.percent ?? free - 10) > 0)
+      && post(`Give version ${version} a share of 10 %`, "gossiptraffic", share(own, 10)),
+    own.percent !== 100 && own.callable > 0
+      && post(`Send all calls to version ${version}`, "gossiptraffic", ...others.filter((each) => each.percent > 0).map((each) => share(each, 0)), share(own, 100)),
+  ];
 }

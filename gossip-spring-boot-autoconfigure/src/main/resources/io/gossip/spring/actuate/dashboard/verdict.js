@@ -1,6 +1,6 @@
 // The answer to "is something wrong?": the problems of the endpoint, and then what else deserves a look.
 
-import { post, remove } from "./commands.js";
+import { post } from "./commands.js";
 import { el } from "./dom.js";
 import { hrefOf } from "./route.js";
 import { facts, link, mark, note, time } from "./widgets.js";
@@ -70,13 +70,14 @@ function warningsOf({ state, problems, troubledServices, omitted, counts, unreac
   ].filter(Boolean);
 }
 
-function trouble({ name, instances, callable, notCalled, lastMinute }) {
+function trouble({ name, instances, callable, failing, notCalled, lastMinute }) {
   const reasons = listed(Object.entries(notCalled).map(([reason, number]) => `${figure(number)} ${reasonWords(reason)}`));
   if (callable === 0 && (instances > 0 || lastMinute.failures === 0)) {
     return `${name} has no instance that can be called (${reasons || "all have left"})`;
   }
   return listed([
     lastMinute.failures > 0 && `${percent(lastMinute.failures, lastMinute.calls)} of the calls to ${name} have failed in the last minute`,
+    lastMinute.failures === 0 && failing > 0 && `calls fail or hang at ${figure(failing)} of ${count(instances, "instance")} of ${name}`,
     callable < instances && `only ${figure(callable)} of ${count(instances, "instance")} of ${name} can be called (${reasons})`,
   ].filter(Boolean));
 }
@@ -117,7 +118,6 @@ function drawProblem(problem, cluster) {
       ["Evidence", `${description}.`],
       ["What to do", `${remedy}.`],
     ]),
-    kind === "SHARE_UNMET" && remove(`Remove the shares of ${member}`, "gossiptraffic", {}, member),
     ["CALLS_FAIL", "FLAPPING"].includes(kind) && post(`Take ${member} out of service`, "gossipinstances", { instance: member, status: "OUT_OF_SERVICE" }),
   );
 }

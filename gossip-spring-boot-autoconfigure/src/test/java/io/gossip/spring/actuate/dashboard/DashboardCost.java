@@ -2,6 +2,7 @@ package io.gossip.spring.actuate.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.Cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,8 @@ class DashboardCost {
   void timeToTheVerdictAndProcessorTimeOfAnOpenPage(Browser browser, Scene scene)
       throws IOException {
     var shop = scene.crowdedShop();
+    browser.open(
+        Cluster.management(shop, "/actuator")); // a browser and a servlet that have started
     percentOfACore(); // the node tells the others what it has just learned
     System.out.printf("no page: %.2f %% of a core%n", percentOfACore());
     for (String query :

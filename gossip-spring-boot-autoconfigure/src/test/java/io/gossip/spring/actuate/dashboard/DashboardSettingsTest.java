@@ -19,11 +19,19 @@ class DashboardSettingsTest {
 
   private static final String KEYS = "gossip.settings.keys=shop.*";
 
+  /** The settings of the application for its own JSON must not change what the page reads. */
+  private static final String SNAKE_CASE = "spring.jackson.property-naming-strategy=SNAKE_CASE";
+
   record Limits(@DefaultValue("1") int limit) {}
 
   @Test
   void readerSeesWhoAppliedAValueWhoRefusedItAndThatNobodyUsesAKey(Browser browser, Scene scene) {
-    var shop = scene.shop(KEYS, "management.endpoints.web.exposure.include=gossip,gossipsettings");
+    var shop =
+        scene.shop(
+            KEYS,
+            "management.endpoints.web.exposure.include=gossip,gossipsettings",
+            SNAKE_CASE,
+            "spring.jackson.default-property-inclusion=non_empty");
     var strict = scene.instance("stock-1", KEYS);
     Cluster.awaitMembers(shop, 2);
     ClusterSettings settings = shop.getBean(ClusterSettings.class);
@@ -82,13 +90,15 @@ class DashboardSettingsTest {
             "shop",
             "gossip.dashboard.enabled=true",
             "management.endpoints.web.exposure.include=*",
-            "management.endpoint.gossiprevocations.access=read-only");
+            "management.endpoint.gossiprevocations.access=read-only",
+            SNAKE_CASE);
     Cluster.node(shop).numbers().set("queue", 1234);
 
     browser.open(shop, "?view=node");
 
     browser.sees("section[data-key=Numbers]", "queue 1,234");
-    browser.sees("section[data-key=Revocations]", "ledger-3", "no present member");
+    browser.sees(
+        "section[data-key=Revocations]", "ledger-3", "no present member", "The list was confirmed");
     browser.assertOnlyLocalRequestsAndNoErrors();
   }
 

@@ -72,8 +72,13 @@ class DashboardTextTest {
     browser.open(shop, "?service=stock");
     runCopied(browser, "Withdraw version a", folder);
     browser.sees("tr[data-key=stock]", SHELL + " × 1 0 %");
+    assertThat(browser.shown(".command")).doesNotContain("Withdraw");
+    runCopied(browser, "Send all calls to version 2", folder);
+    browser.sees("tr[data-key=stock]", "2 × 1 100 %");
+    runCopied(browser, "Send all calls to version a", folder);
+    browser.sees("tr[data-key=stock]", "2 × 1 0 %", SHELL + " × 1 100 %");
     runCopied(browser, "Remove all shares", folder);
-    browser.until("!document.querySelector('tr[data-key=stock]').innerText.includes('the rest')");
+    browser.until("!document.querySelector('tr[data-key=stock]').innerText.includes('100 %')");
 
     browser.open(shop, "?member=" + encoded(SHELL));
     runCopied(browser, "Take a", folder);

@@ -6,6 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.traffic.GossipTrafficEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -18,7 +24,7 @@ class DashboardVerdictTest {
 
   @Test
   void serviceWhoseCallsAllFailIsTheVerdictUntilItRecovers(Browser browser, Scene scene) {
-    var shop = scene.shop();
+    var shop = scene.shop("spring.jackson.property-naming-strategy=SNAKE_CASE");
     var one = scene.instance("stock-1", "gossip.instance.version=7");
     var two = scene.instance("stock-2", "gossip.instance.version=7");
     Cluster.awaitInstances(shop, "stock", 2);
@@ -67,6 +73,52 @@ class DashboardVerdictTest {
         "reports no problem, but",
         "% of the calls to stock have failed in the last minute");
     browser.assertOnlyLocalRequestsAndNoErrors();
+  }
+
+  @Test
+  void serviceWhoseCallsAllHangIsAWarningAtOnceAndThenAProblem(Browser browser, Scene scene) {
+    var shop = scene.shop();
+    var stocks = List.of(scene.instance("stock-1"), scene.instance("stock-2"));
+    Cluster.awaitInstances(shop, "stock", 2);
+    Scene.call(shop, "stock", 20);
+    CompletableFuture<Void> database = new CompletableFuture<>();
+    stocks.forEach(each -> each.getBean(Scene.Stock.class).database = database);
+    ScheduledExecutorService customers = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused =
+          customers.scheduleAtFixedRate(
+              () -> Thread.startVirtualThread(() -> Scene.call(shop, "stock", 1)),
+              0,
+              1,
+              TimeUnit.SECONDS);
+      browser.open(shop, "?service=stock");
+
+      browser.sees(".verdict h2", "calls fail or hang at 2 of 2 instances of stock");
+      browser.sees("section[data-key=Instances]", "no answer within", "under way");
+      await().atMost(Duration.ofMinutes(1)).until(() -> browser.tone().equals("bad"));
+      assertThat(browser.shown(".verdict"))
+          .contains("No call to stock has been answered for over 45 s");
+    } finally {
+      customers.shutdownNow();
+      database.complete(null);
+    }
+  }
+
+  @Test
+  void serviceFromAStaticListHasItsInstancesAndIsFoundByTheirPort(Browser browser, Scene scene) {
+    int port = Cluster.webPort(scene.instance("apart-1", "gossip.cluster-name=apart"));
+    var shop =
+        scene.shop(
+            "gossip.seeds=",
+            "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:"
+                + port);
+    assertThat(Scene.call(shop, "legacy", 4)).isZero();
+
+    browser.open(shop, "?q=:" + port);
+    browser.sees("#view", "legacy", "1 of 1");
+    browser.click("tr[data-key=legacy] a");
+
+    browser.sees("section[data-key=Instances]", "127.0.0.1:" + port, "called lately");
   }
 
   @Test

@@ -48,9 +48,11 @@ final class Scene implements AutoCloseable {
   static class Stock {
 
     volatile int status = 200;
+    volatile CompletableFuture<Void> database = CompletableFuture.completedFuture(null);
 
     @GetMapping("/apples")
     ResponseEntity<String> apples() {
+      database.join();
       long end = System.nanoTime() + Duration.ofMillis(20).toNanos();
       while (System.nanoTime() - end < 0) {
         Thread.onSpinWait();

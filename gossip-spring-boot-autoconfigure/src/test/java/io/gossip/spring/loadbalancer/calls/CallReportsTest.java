@@ -6,6 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.gossip.spring.discovery.WebAddress;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +47,23 @@ class CallReportsTest {
         .contains(
             "A call to reported-mail failed: GET /letters/7 at mail-1 (version 2, host:80): status 500")
         .doesNotContain("secret");
+  }
+
+  @Test
+  void aServiceHangsWhileNoCallIsAnsweredAndItsOldErrorIsNotTheCause() {
+    call("1", Call.End.FAILED, 0);
+    List<Call> waiting = new ArrayList<>();
+    for (int second = 0; second < 45; second++) {
+      assertThat(mail.hangingCalls()).isZero();
+      waiting.add(mail.begin(instance, new Object()));
+      now.addAndGet(SECOND);
+    }
+
+    assertThat(mail.hangingCalls()).isEqualTo(45);
+    assertThat(mail.errorOfFailing(instance.identity())).isEqualTo("no answer within 45000 ms");
+
+    mail.end(waiting.getFirst(), Call.End.ANSWERED, "");
+    assertThat(mail.hangingCalls()).isZero();
   }
 
   @Test
