@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures how soon a share is in force. docs/contributing/BENCHMARKS.md has the command. */
 @Tag("slow")
-class ShareSpread {
+class ShareBenchmark {
 
   private static final int NODES = 64;
   private static final int ROUNDS = 100;

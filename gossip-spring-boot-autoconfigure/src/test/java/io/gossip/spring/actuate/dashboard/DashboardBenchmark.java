@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Measures the dashboard with 5,000 members. docs/contributing/BENCHMARKS.md has the command. */
 @InBrowser
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-class DashboardCost {
+class DashboardBenchmark {
 
   private static final Duration SPAN = Duration.ofMinutes(1);
 

@@ -16,7 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Takes the pictures of docs/observability, of real applications. CONTRIBUTING.md has the command.
  */
 @InBrowser
-class DashboardPictures {
+class DashboardPicturesTest {
 
   private static final Path FOLDER = Path.of(System.getProperty("pictures", "target"));
 
