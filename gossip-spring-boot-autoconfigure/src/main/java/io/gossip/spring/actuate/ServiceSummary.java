@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param callable those of them that this application would call
  * @param notCalled the others by the kind of reason, or by their status if that is not UP
  * @param failing members whose calls fail or hang, and that are not in quarantine
+ * @param manyCallsFail whether a twentieth of the calls, and at least five, have failed in the last
+ *     minute
  * @param left instances whose member has left, and is not forgotten yet
  * @param lastDeparture when the last of its members left or was declared dead
  * @param lastDeath when the last of its members was declared dead
@@ -27,6 +29,7 @@ public record ServiceSummary(
     int callable,
     Map<String, Integer> notCalled,
     int failing,
+    boolean manyCallsFail,
     int left,
     @Nullable Instant lastDeparture,
     @Nullable Instant lastDeath,

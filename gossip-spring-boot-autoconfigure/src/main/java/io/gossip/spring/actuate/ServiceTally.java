@@ -120,6 +120,7 @@ final class ServiceTally {
         all.callable,
         notCalled,
         failing,
+        manyFail(lastMinute),
         left,
         lastDeparture,
         lastDeath,
@@ -138,11 +139,14 @@ final class ServiceTally {
         && Collections.disjoint(notCalled.keySet(), OF_THIS_CALLER)) {
       return Condition.UNAVAILABLE;
     }
-    boolean manyFail =
-        calls.failures() >= LEAST_FAILURES && calls.failures() * CALLS_PER_FAILURE >= calls.calls();
-    return manyFail || failing > 0 || !Collections.disjoint(notCalled.keySet(), FAULTS)
+    return manyFail(calls) || failing > 0 || !Collections.disjoint(notCalled.keySet(), FAULTS)
         ? Condition.DEGRADED
         : Condition.AVAILABLE;
+  }
+
+  private static boolean manyFail(VersionCalls.Figures calls) {
+    return calls.failures() >= LEAST_FAILURES
+        && calls.failures() * CALLS_PER_FAILURE >= calls.calls();
   }
 
   private List<ServiceSummary.Version> versions(Shares shares, List<VersionCalls> calls) {

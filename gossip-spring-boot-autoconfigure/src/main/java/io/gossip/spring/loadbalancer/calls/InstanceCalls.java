@@ -320,11 +320,13 @@ final class InstanceCalls {
   }
 
   /** Returns why the least busy choice prefers others; {@code null} if it does not. */
-  @Nullable String whyPassedOver() {
+  @Nullable String whyPassedOver(long now) {
     if (!busyness.isPassedOver || quarantine.isOn()) {
       return null;
     }
-    return failures.inARow > 0 ? "its last call failed: " + error : "the others answer faster";
+    return failures.inARow > 0
+        ? "its last call failed: " + presentError(now)
+        : "the others answer faster";
   }
 
   CalledInstance describe(String service) {

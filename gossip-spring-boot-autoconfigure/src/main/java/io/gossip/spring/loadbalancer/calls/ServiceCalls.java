@@ -294,7 +294,7 @@ public final class ServiceCalls {
   /** Returns why an instance gets only trial calls, while the service is in use. */
   public synchronized @Nullable String whyPassedOver(Identity identity) {
     InstanceCalls instance = instances.find(identity);
-    return instance == null || !isInUse() ? null : instance.whyPassedOver();
+    return instance == null || !isInUse() ? null : instance.whyPassedOver(now());
   }
 
   /**
@@ -310,7 +310,7 @@ public final class ServiceCalls {
     boolean fails =
         standing == Standing.FAILING
             || standing == Standing.ON_TRIAL
-            || (instance.whyPassedOver() != null && instance.failures.inARow > 0);
+            || (instance.whyPassedOver(now()) != null && instance.failures.inARow > 0);
     return fails ? instance.presentError(now()) : null;
   }
 

@@ -176,12 +176,12 @@ function commandsOf(own, summary) {
   const { version } = own;
   const share = (of, number) => ({ service: summary.name, version: of.version, percent: number });
   const others = summary.versions.filter((each) => each !== own);
+  const called = others.filter(({ callable }) => callable > 0);
   const free = (restOf(summary) ?? 100) + (own.percent ?? 0);
-  const hasSubstitute = others.some((each) => each.callable > 0 && (each.percent ?? free) > 0);
+  const takenBesides = (number) => called.reduce((sum, each) => sum + (each.percent ?? 0), called.some((each) => each.percent == null) ? free - number : 0);
   return [
-    own.percent !== 0 && hasSubstitute && post(`Withdraw version ${version}`, "gossiptraffic", share(own, 0)),
-    own.percent !== 10 && own.callable > 0 && free >= 10 && others.some((each) => each.callable > 0 && (each.percent ?? free - 10) > 0)
-      && post(`Give version ${version} a share of 10 %`, "gossiptraffic", share(own, 10)),
+    own.percent !== 0 && takenBesides(0) > 0 && post(`Withdraw version ${version}`, "gossiptraffic", share(own, 0)),
+    own.percent !== 10 && own.callable > 0 && free >= 10 && takenBesides(10) === 90 && post(`Give version ${version} a share of 10 %`, "gossiptraffic", share(own, 10)),
     own.percent !== 100 && own.callable > 0
       && post(`Send all calls to version ${version}`, "gossiptraffic", ...others.filter((each) => each.percent > 0).map((each) => share(each, 0)), share(own, 100)),
   ];

@@ -70,14 +70,14 @@ function warningsOf({ state, problems, troubledServices, omitted, counts, unreac
   ].filter(Boolean);
 }
 
-function trouble({ name, instances, callable, failing, notCalled, lastMinute }) {
+function trouble({ name, instances, callable, failing, manyCallsFail, notCalled, lastMinute }) {
   const reasons = listed(Object.entries(notCalled).map(([reason, number]) => `${figure(number)} ${reasonWords(reason)}`));
   if (callable === 0 && (instances > 0 || lastMinute.failures === 0)) {
     return `${name} has no instance that can be called (${reasons || "all have left"})`;
   }
   return listed([
-    lastMinute.failures > 0 && `${percent(lastMinute.failures, lastMinute.calls)} of the calls to ${name} have failed in the last minute`,
-    lastMinute.failures === 0 && failing > 0 && `calls fail or hang at ${figure(failing)} of ${count(instances, "instance")} of ${name}`,
+    manyCallsFail && `${percent(lastMinute.failures, lastMinute.calls)} of the calls to ${name} have failed in the last minute`,
+    !manyCallsFail && failing > 0 && `calls fail or hang at ${figure(failing)} of ${count(instances, "instance")} of ${name}`,
     callable < instances && `only ${figure(callable)} of ${count(instances, "instance")} of ${name} can be called (${reasons})`,
   ].filter(Boolean));
 }

@@ -215,5 +215,8 @@ class DashboardVerdictTest {
     browser.sees("tr[data-key=stock-2]", "Not called because its version has the share 0");
     browser.sees("tr[data-key=stock-3]", "only requests with the header Gossip-Lane: ada");
     assertThat(browser.shown("tr[data-key=stock-1]")).doesNotContain("Not called");
+    assertThat(browser.shown(".command"))
+        .isEqualTo(
+            "Give version 2.0 a share of 10 % Send all calls to version 2.0 Send all calls to version 1.4 Remove all shares");
   }
 }
