@@ -85,7 +85,7 @@ class DashboardVerdictTest {
     stocks.forEach(each -> each.getBean(Scene.Stock.class).database = database);
     ScheduledExecutorService customers = Executors.newSingleThreadScheduledExecutor();
     try {
-      var unused =
+      var _ =
           customers.scheduleAtFixedRate(
               () -> Thread.startVirtualThread(() -> Scene.call(shop, "stock", 1)),
               0,
