@@ -50,7 +50,7 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <!-- Signs and verifies faster than the JDK where the application brings it, ADR 30. -->
+      <!-- Signs and verifies faster than the JDK where the application brings it. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
       <optional>true</optional>

@@ -98,7 +98,7 @@ class EncryptedNodesTest {
   }
 
   @Test
-  @DisplayName("T-H 109: a cluster is moved to encryption step by step and no member is missed")
+  @DisplayName("a cluster is moved to encryption step by step and no member is missed")
   void aClusterIsMovedToEncryptionStepByStepAndNobodyIsMissed() throws Exception {
     Encryption reading = new Encryption(Keyring.of(OLD), false, false);
     Encryption writing = new Encryption(Keyring.of(OLD), false, true);

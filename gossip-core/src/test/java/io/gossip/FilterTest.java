@@ -31,7 +31,7 @@ class FilterTest {
   }
 
   @Test
-  @DisplayName("T-F 69: a node that a seed does not want is told so, and neither keeps the other")
+  @DisplayName("a node that a seed does not want is told so, and neither keeps the other")
   void nodeThatASeedDoesNotWantIsToldSoAndNeitherKeepsTheOther() {
     MemberFilter production = member -> member.zone().equals("production");
     GossipNode a = start("a", "production", production);

@@ -350,7 +350,7 @@ class GossipNodeTest {
   }
 
   @Test
-  @DisplayName("T-I 120: a listener that blocks delays neither the node nor another listener")
+  @DisplayName("a listener that blocks delays neither the node nor another listener")
   void listenerThatBlocksDelaysNeitherTheNodeNorAnotherListener() {
     CountDownLatch release = new CountDownLatch(1);
     GossipNode a = nodes.build("a", builder -> builder.eventQueueCapacity(2));

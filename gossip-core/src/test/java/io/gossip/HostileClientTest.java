@@ -137,7 +137,7 @@ class HostileClientTest {
   }
 
   @Test
-  @DisplayName("T-H 110: an empty packet is dropped, even from a member that holds the key")
+  @DisplayName("an empty packet is dropped, even from a member that holds the key")
   void anEmptyPacketOfAMemberIsDropped() throws IOException {
     PacketCipher member = cipher(KEY, CLUSTER);
     send(bytes(member.seal(ByteBuffer.allocate(0), address(a), System.nanoTime())));

@@ -69,7 +69,7 @@ class RefusedJoinTest {
   }
 
   @Test
-  @DisplayName("T-K 138: a silent process names the other one with its id, and tells joiners")
+  @DisplayName("a silent process names the other one with its id, and tells joiners")
   void silentProcessNamesTheOtherOneWithItsIdAndTellsJoiners() {
     GossipNode seed = nodes.start("a");
     GossipNode first = nodes.start("twin");

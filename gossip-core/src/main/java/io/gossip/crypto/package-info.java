@@ -3,8 +3,7 @@
  * package does no I/O: it reads and returns {@code ByteBuffer}s. It uses the cryptography of the
  * JDK and, for Ed25519, Bouncy Castle if it is present.
  *
- * <p>Applications may use only the types that docs/reference/PUBLIC-API.md lists. The others may
- * change.
+ * <p>Applications may use only the types that docs/reference/API.md lists. The others may change.
  */
 @NullMarked
 package io.gossip.crypto;

@@ -93,8 +93,7 @@ public record SwimReport(
 
   /**
    * Shows how far the views agree, and how this node's own changes spread. The lags need no common
-   * clock: they come from what members say they hold when they answer a ping
-   * (docs/reference/METERS.md).
+   * clock: they come from what members say they hold when they answer a ping.
    *
    * @param heard number of members heard directly within the last ten protocol periods
    * @param agreeing how many of these had the same view

@@ -21,7 +21,7 @@ class FreshnessTest {
   private final Party bob = Party.on(2);
 
   @Test
-  @DisplayName("T-H 111: a packet is delivered once")
+  @DisplayName("a packet is delivered once")
   void packetIsDeliveredOnce() {
     ann.tell("hi", bob, 0);
     byte[] packet = ann.seal("once", bob, 0);

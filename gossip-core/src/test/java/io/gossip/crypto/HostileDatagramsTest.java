@@ -63,7 +63,7 @@ class HostileDatagramsTest {
   }
 
   @Test
-  @DisplayName("T-H 108: a packet of another cluster is found, though the key is the same")
+  @DisplayName("a packet of another cluster is found, though the key is the same")
   void packetOfAnotherClusterIsFound() {
     PacketCipher other =
         new PacketCipher(

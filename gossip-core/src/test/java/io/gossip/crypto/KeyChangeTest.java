@@ -52,7 +52,7 @@ class KeyChangeTest {
   }
 
   @Test
-  @DisplayName("T-H 107: a promoted key is used at once, and the former one is only read")
+  @DisplayName("a promoted key is used at once, and the former one is only read")
   void promotedKeyIsUsedAtOnceInANewSession() {
     ann.tell("hi", bob, 0);
     ByteBuffer before = ByteBuffer.wrap(ann.seal("x", bob, 0));

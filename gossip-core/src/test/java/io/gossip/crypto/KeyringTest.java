@@ -63,7 +63,7 @@ class KeyringTest {
   }
 
   @Test
-  @DisplayName("T-H 113: the primary cannot be removed")
+  @DisplayName("the primary cannot be removed")
   void primaryCannotBeRemoved() {
     assertThatThrownBy(() -> Keyring.of(first, second).remove(first.id()))
         .isInstanceOf(IllegalArgumentException.class)

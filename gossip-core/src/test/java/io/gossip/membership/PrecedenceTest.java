@@ -66,7 +66,7 @@ class PrecedenceTest {
   }
 
   @Test
-  @DisplayName("T-E 58: a newer generation wins over everything else in the records")
+  @DisplayName("a newer generation wins over everything else in the records")
   void generationDecidesFirst() {
     for (Member a : UNIVERSE) {
       for (Member b : UNIVERSE) {
@@ -78,7 +78,7 @@ class PrecedenceTest {
   }
 
   @Test
-  @DisplayName("T-D 50: LEFT is final for its generation")
+  @DisplayName("LEFT is final for its generation")
   void leftIsFinalForItsGeneration() {
     for (Member left : UNIVERSE) {
       for (Member other : UNIVERSE) {
@@ -92,7 +92,7 @@ class PrecedenceTest {
   }
 
   @Test
-  @DisplayName("T-D 50: DEAD yields to a higher incarnation only")
+  @DisplayName("DEAD yields to a higher incarnation only")
   void deadYieldsToAHigherIncarnationOnly() {
     for (Member dead : UNIVERSE) {
       for (Member other : UNIVERSE) {
@@ -107,7 +107,7 @@ class PrecedenceTest {
   }
 
   @Test
-  @DisplayName("T-D 40, 45: at one incarnation DEAD precedes SUSPECT precedes ALIVE")
+  @DisplayName("at one incarnation DEAD precedes SUSPECT precedes ALIVE")
   void deadWinsOverSuspectAndSuspectOverAliveAtOneIncarnation() {
     for (int incarnation : INCARNATIONS) {
       Member alive = member("m", 1, incarnation, ALIVE);
@@ -125,7 +125,7 @@ class PrecedenceTest {
   }
 
   @Test
-  @DisplayName("T-D 55: records of two members have no order")
+  @DisplayName("records of two members have no order")
   void recordsOfTwoMembersHaveNoOrder() {
     Member one = member("one", 1, 0, ALIVE);
     assertThatThrownBy(() -> Precedence.compare(one, member("two", 1, 0, ALIVE)))

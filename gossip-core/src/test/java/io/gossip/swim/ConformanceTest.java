@@ -18,9 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the lines of docs/contributing/CONFORMANCE.md that concern the state machine as a whole.
- */
+/** Tests the rules of the protocol that concern the state machine as a whole. */
 class ConformanceTest {
   private static final Duration REST = Duration.ofSeconds(20);
 
@@ -29,7 +27,7 @@ class ConformanceTest {
           SwimConfig.lan().toBuilder().streamPing(false).build()); // no test answers streams
 
   @Test
-  @DisplayName("T-A 12: a leave in the middle of a round takes no turn from the other members")
+  @DisplayName("a leave in the middle of a round takes no turn from the other members")
   void leaveInTheMiddleOfARoundTakesNoTurnFromTheOthers() {
     List<Actor> members = harness.members(5);
     harness.advanceTime(Duration.ofMillis(2_100));
@@ -46,7 +44,7 @@ class ConformanceTest {
   }
 
   @Test
-  @DisplayName("T-A 15: a period begins its probe though another still runs")
+  @DisplayName("a period begins its probe though another still runs")
   void periodBeginsItsProbeThoughAnotherStillRuns() {
     List<Actor> members = harness.members(4);
     harness.advanceTime(REST);
@@ -64,8 +62,7 @@ class ConformanceTest {
   }
 
   @Test
-  @DisplayName(
-      "T-C 29: a confirmation that leaves no time ends the suspicion at once, and only once")
+  @DisplayName("a confirmation that leaves no time ends the suspicion at once, and only once")
   void confirmationThatLeavesNoTimeEndsTheSuspicionAtOnce() {
     List<Actor> members = harness.members(6);
     Actor subject = members.get(0);
@@ -97,7 +94,7 @@ class ConformanceTest {
   }
 
   @Test
-  @DisplayName("T-I 117: a leave that is heard again is not passed on again")
+  @DisplayName("a leave that is heard again is not passed on again")
   void leaveHeardAgainIsNotPassedOnAgain() {
     List<Actor> members = harness.members(4);
     Actor leaver = members.get(0);
@@ -118,7 +115,7 @@ class ConformanceTest {
   }
 
   @Test
-  @DisplayName("T-K 135: health, queues and suspicions can be read, and are 0 at rest")
+  @DisplayName("health, queues and suspicions can be read, and are 0 at rest")
   void loadAndLocalHealthCanBeReadAndAreZeroAtRest() {
     List<Actor> members = harness.members(4);
     harness.advanceTime(REST);

@@ -82,7 +82,7 @@ class CrashTest {
   }
 
   @Test
-  @DisplayName("T-C 32: where too few others could confirm, a suspicion runs at its minimum")
+  @DisplayName("where too few others could confirm, a suspicion runs at its minimum")
   void suspicionAmongThreeWaitsForNoConfirmation() {
     Seeds.each(
         20,

@@ -178,7 +178,7 @@ class GossipTest {
   }
 
   @Test
-  @DisplayName("T-G 106: in a small cluster all members are told equally often")
+  @DisplayName("in a small cluster all members are told equally often")
   void targetsAreEvenlyChosen() {
     SingleNodeHarness harness =
         new SingleNodeHarness(SwimConfig.lan().toBuilder().fanout(1).build());
@@ -208,7 +208,7 @@ class GossipTest {
   }
 
   @Test
-  @DisplayName("T-G 102, T-K 134: each datagram is handled, or counted with the reason why not")
+  @DisplayName("each datagram is handled, or counted with the reason why not")
   void everyDatagramIsHandledOrCounted() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");

@@ -24,7 +24,7 @@ class HealingTest {
   }
 
   @Test
-  @DisplayName("T-F 79: a cut shorter than the suspicion removes no member")
+  @DisplayName("a cut shorter than the suspicion removes no member")
   void cutShorterThanTheSuspicionRemovesNoMember() {
     Seeds.each(
         10,
@@ -40,7 +40,7 @@ class HealingTest {
   }
 
   @Test
-  @DisplayName("T-F 80: two halves that declared each other dead become one cluster again")
+  @DisplayName("two halves that declared each other dead become one cluster again")
   void halvesFindEachOtherAgain() {
     Seeds.each(
         5,
@@ -53,7 +53,7 @@ class HealingTest {
   }
 
   @Test
-  @DisplayName("T-F 80: … also when the seeds are gone")
+  @DisplayName("… also when the seeds are gone")
   void halvesFindEachOtherAgainWithoutSeeds() {
     Seeds.each(
         5,
@@ -71,7 +71,7 @@ class HealingTest {
   }
 
   @Test
-  @DisplayName("T-F 80: … also a single member that was cut off from all others")
+  @DisplayName("… also a single member that was cut off from all others")
   void loneMemberFindsTheOthersAgain() {
     Seeds.each(
         5,
@@ -85,7 +85,7 @@ class HealingTest {
   }
 
   @Test
-  @DisplayName("T-F 81: a second cut heals like the first")
+  @DisplayName("a second cut heals like the first")
   void secondCutHealsLikeTheFirst() {
     Seeds.each(
         3,

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class IdentityTest {
 
   @Test
-  @DisplayName("T-E 56: a new process with the old id at the old address is a restart, at once")
+  @DisplayName("a new process with the old id at the old address is a restart, at once")
   void restartIsSeenAtOnceAndWithoutSuspicion() {
     Seeds.each(
         10,
@@ -50,7 +50,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 57: a new process with the old id at another address has moved")
+  @DisplayName("a new process with the old id at another address has moved")
   void memberMoves() {
     Seeds.each(
         10,
@@ -85,7 +85,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 58: late news of a previous process is ignored")
+  @DisplayName("late news of a previous process is ignored")
   void newsOfAPreviousProcessIsIgnored() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");
@@ -99,7 +99,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 59: a generation more than a year ahead is refused and counted")
+  @DisplayName("a generation more than a year ahead is refused and counted")
   void generationFarAheadIsRefused() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");
@@ -114,7 +114,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 60: a member with another id at a known address replaces the former member")
+  @DisplayName("a member with another id at a known address replaces the former member")
   void anotherIdAtAKnownAddressReplacesTheFormerMember() {
     Seeds.each(
         10,
@@ -131,8 +131,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName(
-      "T-E 61: of two live processes with one id the newer keeps it, and the older is told")
+  @DisplayName("of two live processes with one id the newer keeps it, and the older is told")
   void newerOfTwoProcessesWithOneIdKeepsIt() {
     Seeds.each(
         10,
@@ -155,7 +154,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 61: … also when they started on two sides of a cut")
+  @DisplayName("… also when they started on two sides of a cut")
   void conflictOfIdsAcrossACutIsSettledAfterIt() {
     Seeds.each(
         5,
@@ -199,7 +198,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 63: the previous process of this node never becomes a member")
+  @DisplayName("the previous process of this node never becomes a member")
   void previousProcessOfThisNodeIsNoMember() {
     Seeds.each(
         10,
@@ -257,7 +256,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 64: a new generation in the middle of a probe round disturbs nothing")
+  @DisplayName("a new generation in the middle of a probe round disturbs nothing")
   void newGenerationInTheMiddleOfARoundDisturbsNothing() {
     SingleNodeHarness harness = new SingleNodeHarness();
     List<Actor> others = harness.members(3);
@@ -273,7 +272,7 @@ class IdentityTest {
   }
 
   @Test
-  @DisplayName("T-E 65: an IPv4 address and its IPv6 form are the same")
+  @DisplayName("an IPv4 address and its IPv6 form are the same")
   void mappedAddressIsTheSame() throws UnknownHostException {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");

@@ -44,7 +44,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 68: one seed that cannot be reached does not matter while another can")
+  @DisplayName("one seed that cannot be reached does not matter while another can")
   void oneSeedThatAnswersIsEnough() {
     Seeds.each(
         5,
@@ -87,7 +87,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 70: two clusters stay apart, and their members count each other's packets")
+  @DisplayName("two clusters stay apart, and their members count each other's packets")
   void clustersDoNotMix() {
     Seeds.each(
         3,
@@ -104,8 +104,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName(
-      "T-F 72: a seed that is dead in all views can be joined once a new process runs there")
+  @DisplayName("a seed that is dead in all views can be joined once a new process runs there")
   void deadSeedsAddressCanBeJoinedThrough() {
     Seeds.each(
         3,
@@ -122,7 +121,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 84: a node ignores its own address among the seeds")
+  @DisplayName("a node ignores its own address among the seeds")
   void ownAddressAmongTheSeedsIsIgnored() {
     Seeds.each(
         3,
@@ -139,7 +138,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 85: seeds whose names resolve only later are joined then")
+  @DisplayName("seeds whose names resolve only later are joined then")
   void seedNamesAreResolvedAgain() {
     Seeds.each(
         3,
@@ -222,7 +221,7 @@ class JoinLeaveTest {
   // Leaving
 
   @Test
-  @DisplayName("T-F 75: all see and confirm a leave at once, and no member suspects the leaver")
+  @DisplayName("all see and confirm a leave at once, and no member suspects the leaver")
   void leaveIsSeenByAllAndConfirmed() {
     Seeds.each(
         5,
@@ -267,7 +266,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 77: a suspect that leaves has left")
+  @DisplayName("a suspect that leaves has left")
   void suspectThatLeavesHasLeft() {
     Seeds.each(
         5,
@@ -287,7 +286,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  @DisplayName("T-F 78: the last member leaves at once")
+  @DisplayName("the last member leaves at once")
   void lastMemberLeavesAtOnce() {
     SingleNodeHarness harness = new SingleNodeHarness();
     harness.swim.leave(harness.now());

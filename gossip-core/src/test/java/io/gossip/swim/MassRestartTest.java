@@ -28,8 +28,7 @@ class MassRestartTest {
   }
 
   @Test
-  @DisplayName(
-      "T-F 83: n members killed and started again at once on their addresses are exactly n")
+  @DisplayName("n members killed and started again at once on their addresses are exactly n")
   void allRestartedAtOnceAreExactlyAsManyAsBefore() {
     Seeds.each(
         5,
@@ -48,7 +47,7 @@ class MassRestartTest {
   }
 
   @Test
-  @DisplayName("T-F 83: … also when they come back one by one while others are still gone")
+  @DisplayName("… also when they come back one by one while others are still gone")
   void allRestartedInTurnAreExactlyAsManyAsBefore() {
     Seeds.each(
         5,
@@ -68,7 +67,7 @@ class MassRestartTest {
   }
 
   @Test
-  @DisplayName("T-F 83: … also in a rolling restart with their old ids")
+  @DisplayName("… also in a rolling restart with their old ids")
   void rollingRestartLeavesNoDepartedMembers() {
     Seeds.each(
         5,
@@ -84,7 +83,7 @@ class MassRestartTest {
   }
 
   @Test
-  @DisplayName("T-E 60, T-F 83: … also with new ids")
+  @DisplayName("… also with new ids")
   void membersReplacedWithNewIdsAreNoLongerActive() {
     Seeds.each(
         5,

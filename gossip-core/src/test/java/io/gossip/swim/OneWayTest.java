@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OneWayTest {
 
   @Test
-  @DisplayName("T-F 82: a member that hears no other is removed, and reports that it is isolated")
+  @DisplayName("a member that hears no other is removed, and reports that it is isolated")
   void memberThatReceivesNothingIsRemovedAndReportsItsIsolation() {
     Seeds.each(
         5,

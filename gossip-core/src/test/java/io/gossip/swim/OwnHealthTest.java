@@ -44,7 +44,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName("T-A 17, T-B 22: relays that stay silent count against the node that asked them")
+  @DisplayName("relays that stay silent count against the node that asked them")
   void silentRelaysCountAgainstTheNodeThatAskedThem() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(4);
@@ -57,8 +57,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName(
-      "T-B 20, 21: nacks from all relays leave the score as it is; an answered probe lowers it")
+  @DisplayName("nacks from all relays leave the score as it is; an answered probe lowers it")
   void nacksDoNotChangeTheLocalHealth() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(4);
@@ -69,7 +68,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName("T-B 23: a failed probe without relays raises the score by one")
+  @DisplayName("a failed probe without relays raises the score by one")
   void failedProbeWithoutRelaysRaisesTheScoreByOne() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     Actor silent = harness.member("b");
@@ -81,7 +80,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName("T-B 25: a silent target does not change the local health of a relay")
+  @DisplayName("a silent target does not change the local health of a relay")
   void silentTargetDoesNotChangeTheLocalHealthOfARelay() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(2);
@@ -107,7 +106,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName("T-B 26: probes in flight during a pause of this process lead to no accusation")
+  @DisplayName("probes in flight during a pause of this process lead to no accusation")
   void probesInFlightDuringAPauseLeadToNoAccusation() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(3);
@@ -275,7 +274,7 @@ class OwnHealthTest {
   }
 
   @Test
-  @DisplayName("T-B 19: a node with poor local health probes less often")
+  @DisplayName("a node with poor local health probes less often")
   void nodeWithPoorLocalHealthProbesLessOften() {
     SingleNodeHarness harness =
         new SingleNodeHarness(withoutStreams().toBuilder().deafHold(Duration.ofHours(1)).build());

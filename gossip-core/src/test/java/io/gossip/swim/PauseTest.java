@@ -52,7 +52,7 @@ class PauseTest {
   }
 
   @Test
-  @DisplayName("T-B 26: a paused member accuses no other for probes that were in flight")
+  @DisplayName("a paused member accuses no other for probes that were in flight")
   void pausedMemberAccusesNoOther() {
     Seeds.each(
         10,

@@ -40,7 +40,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 1: each of two members probes the other, and never itself")
+  @DisplayName("each of two members probes the other, and never itself")
   void theOtherMemberIsProbedInEveryPeriod() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");
@@ -52,7 +52,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 2: each relay is asked once to ping a silent member, which is then suspected")
+  @DisplayName("each relay is asked once to ping a silent member, which is then suspected")
   void relaysAreAskedToPingASilentMemberBeforeItIsSuspected() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(4);
@@ -64,7 +64,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 3: a member that answers only a relay stays alive")
+  @DisplayName("a member that answers only a relay stays alive")
   void memberThatAnswersARelayStaysAlive() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(2);
@@ -157,7 +157,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 4: a member that answers over TCP only is alive, and that is counted")
+  @DisplayName("a member that answers over TCP only is alive, and that is counted")
   void memberThatAnswersOverTcpIsAlive() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor silent = harness.member("b");
@@ -172,7 +172,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 5: without the TCP ping a silent member is suspected, and no stream is opened")
+  @DisplayName("without the TCP ping a silent member is suspected, and no stream is opened")
   void withoutStreamPingNoStreamIsOpened() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     Actor silent = harness.member("b");
@@ -269,7 +269,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 7: a ping meant for another member is answered with the node's own identity")
+  @DisplayName("a ping meant for another member is answered with the node's own identity")
   void pingMeantForAnotherMemberIsAnsweredWithTheOwnIdentity() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");
@@ -309,7 +309,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 8, 9: an ack counts only from the member that was probed, and only in time")
+  @DisplayName("an ack counts only from the member that was probed, and only in time")
   void ackOfAnotherMemberAndLateAckAreIgnored() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     Actor b = harness.member("b");
@@ -358,7 +358,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 10: an answer goes to the sender of the question, and is no longer than it")
+  @DisplayName("an answer goes to the sender of the question, and is no longer than it")
   void answerToAStrangersAddressIsNoLongerThanTheQuestion() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor b = harness.member("b");
@@ -372,7 +372,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 11: each of five is probed once in five periods, in another order each time")
+  @DisplayName("each of five is probed once in five periods, in another order each time")
   void eachMemberIsProbedOncePerRoundInChangingOrder() {
     SingleNodeHarness harness = new SingleNodeHarness();
     List<Actor> members = harness.members(5);
@@ -402,7 +402,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 13: members that are dead or have left are not probed in turn")
+  @DisplayName("members that are dead or have left are not probed in turn")
   void departedMembersAreNotProbedInTurn() {
     SingleNodeHarness harness =
         new SingleNodeHarness(
@@ -423,7 +423,7 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("T-A 14: a probe whose target leaves ends quietly")
+  @DisplayName("a probe whose target leaves ends quietly")
   void probeOfAMemberThatLeavesEndsQuietly() {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(3);

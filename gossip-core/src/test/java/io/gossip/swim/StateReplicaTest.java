@@ -50,7 +50,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 123: a delta may be cut anywhere, and the next one goes on")
+  @DisplayName("a delta may be cut anywhere, and the next one goes on")
   void cutDeltasFollowEachOther() {
     HeldState owner = HeldState.own(map());
     SplittableRandom random = new SplittableRandom(123);
@@ -68,7 +68,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 124: a delta that begins beyond the known version is ignored")
+  @DisplayName("a delta that begins beyond the known version is ignored")
   void deltaBeyondAGapIsIgnored() {
     replica.apply(delta(0, 1, 0, 0, entry("a", 1, "1")));
     assertThat(replica.apply(delta(2, 3, 0, 0, entry("a", 3, "3")))).isEqualTo(Applied.GAP);
@@ -88,7 +88,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 125: a reset becomes visible only when it is complete")
+  @DisplayName("a reset becomes visible only when it is complete")
   void incompleteResetIsNotVisible() {
     HeldState owner = purgedOwner();
     replica.apply(delta(0, 2, 0, 0, entry("gone", 1, "x"), entry("kept", 2, "old")));
@@ -124,7 +124,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 125: a lost run of a reset is replaced by the next attempt")
+  @DisplayName("a lost run of a reset is replaced by the next attempt")
   void resetIsCompletedAfterALostRun() {
     HeldState owner = purgedOwner();
     replica.apply(delta(0, 2, 0, 0, entry("gone", 1, "x"), entry("kept", 2, "old")));
@@ -139,7 +139,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 125: an incomplete reset is not visible in an empty replica either")
+  @DisplayName("an incomplete reset is not visible in an empty replica either")
   void incompleteResetIsNotVisibleInAnEmptyReplica() {
     List<Update.State> runs = purgedOwner().all(1, 0, 300);
     assertThat(replica.apply(runs.get(0))).isEqualTo(Applied.PARTIAL);
@@ -164,7 +164,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 126: a replica that holds the last purged deletion is not reset")
+  @DisplayName("a replica that holds the last purged deletion is not reset")
   void purgeUpToTheVersionOfAReplicaNeedsNoReset() {
     HeldState owner = HeldState.own(map("a", "1", "b", "2"));
     owner.write(0, changes("a", null));
@@ -178,7 +178,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 126: a reset meant for others applies as a delta where nothing was missed")
+  @DisplayName("a reset meant for others applies as a delta where nothing was missed")
   void resetIsAppliedAsADeltaWhereNothingWasMissed() {
     replica.apply(delta(0, 3, 0, 0, entry("a", 2, "1"), entry("b", 3, null)));
     Update.State run = delta(0, 4, 9, 3, entry("a", 2, "1"), entry("c", 4, "x"));
@@ -195,7 +195,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 127: older state never replaces newer")
+  @DisplayName("older state never replaces newer")
   void olderStateIsIgnored() {
     replica.apply(delta(0, 8, 0, 5, entry("a", 7, "new"), entry("b", 8, "new")));
     assertThat(replica.apply(delta(0, 6, 6, 5, entry("a", 6, "old")))).isEqualTo(Applied.OLD);
@@ -205,7 +205,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 128: what was deleted during a long partition stays deleted after it")
+  @DisplayName("what was deleted during a long partition stays deleted after it")
   void deletionSurvivesAPartitionLongerThanItsGrace() {
     HeldState owner = HeldState.own(map("a", "1", "b", "2"));
     HeldState here = new HeldState();
@@ -225,7 +225,7 @@ class StateReplicaTest {
   }
 
   @Test
-  @DisplayName("T-J 132: impossible deltas are ignored")
+  @DisplayName("impossible deltas are ignored")
   void impossibleDeltasChangeNothing() {
     replica.apply(delta(0, 3, 0, 0, entry("a", 1, "1"), entry("b", 3, "2")));
     Map<String, String> view = replica.view();

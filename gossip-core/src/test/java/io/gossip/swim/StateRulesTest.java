@@ -65,7 +65,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 36: a suspicion of an unknown member is ignored")
+  @DisplayName("a suspicion of an unknown member is ignored")
   void suspicionOfAStrangerIsIgnored() {
     Actor b = harness.member("b");
     Actor unknown = harness.stranger("unknown");
@@ -76,7 +76,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 37: the death of an unknown member is no event, but is remembered")
+  @DisplayName("the death of an unknown member is no event, but is remembered")
   void deathOfAStrangerOnlyLeavesATombstone() {
     Actor b = harness.member("b");
     Actor unknown = harness.stranger("unknown");
@@ -90,8 +90,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName(
-      "T-D 38, 39: a new member joins once, however often it is heard of, and is passed on")
+  @DisplayName("a new member joins once, however often it is heard of, and is passed on")
   void newMemberJoinsOnce() {
     List<Actor> others = harness.members(2);
     harness.advanceTime(Duration.ofSeconds(5));
@@ -104,7 +103,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 40: a suspect is cleared by a higher incarnation, not by an equal one")
+  @DisplayName("a suspect is cleared by a higher incarnation, not by an equal one")
   void suspectIsClearedByAHigherIncarnationOnly() {
     List<Actor> others = harness.members(3);
     Actor subject = others.get(0);
@@ -132,7 +131,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 41: a higher incarnation with another address or zone is an update, no join")
+  @DisplayName("a higher incarnation with another address or zone is an update, no join")
   void changeOfAddressIsAnUpdate() {
     List<Actor> others = harness.members(2);
     Actor subject = others.get(0);
@@ -148,7 +147,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 42: an old record of this node is ignored, and a false one is refuted")
+  @DisplayName("an old record of this node is ignored, and a false one is refuted")
   void falseRecordOfThisNodeIsRefuted() {
     Actor b = harness.member("b");
     Member self = harness.swim.membership().self();
@@ -164,8 +163,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName(
-      "T-D 43, T-B 24: a suspect refutes with a higher incarnation, and all others are told")
+  @DisplayName("a suspect refutes with a higher incarnation, and all others are told")
   void suspectRefutesByRaisingItsIncarnation() {
     Actor b = harness.member("b");
     harness.effects();
@@ -180,7 +178,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 44, T-B 24: an old suspicion of this node changes nothing")
+  @DisplayName("an old suspicion of this node changes nothing")
   void oldSuspicionOfThisNodeChangesNothing() {
     Actor b = harness.member("b");
     b.says(suspicionOfSelf(4, b));
@@ -191,7 +189,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 45: suspicion and death in a lower incarnation are ignored")
+  @DisplayName("suspicion and death in a lower incarnation are ignored")
   void oldAccusationsAreIgnored() {
     List<Actor> others = harness.members(2);
     Actor subject = others.get(0);
@@ -204,8 +202,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName(
-      "T-D 46, 49: a death is one event, and an alive of the same incarnation does not undo it")
+  @DisplayName("a death is one event, and an alive of the same incarnation does not undo it")
   void deathIsOneEventAndNoOldAliveUndoesIt() {
     List<Actor> others = harness.members(3);
     Actor subject = others.get(0);
@@ -224,7 +221,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 47: a node refutes its own death while it runs, and accepts it while it leaves")
+  @DisplayName("a node refutes its own death while it runs, and accepts it while it leaves")
   void ownDeathIsRefutedUnlessLeaving() {
     Actor b = harness.member("b");
     b.answers = false;
@@ -238,7 +235,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 48, 50: LEFT is a leave and no failure, and final for the generation")
+  @DisplayName("LEFT is a leave and no failure, and final for the generation")
   void leftIsFinal() {
     List<Actor> others = harness.members(2);
     Actor leaver = others.get(0);
@@ -253,7 +250,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 51: after the last incarnation a new generation begins")
+  @DisplayName("after the last incarnation a new generation begins")
   void lastIncarnationIsFollowedByANewGeneration() {
     Actor b = harness.member("b");
     Member before = harness.swim.membership().self();
@@ -265,7 +262,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 52: a packet of the suspect with a higher incarnation clears it")
+  @DisplayName("a packet of the suspect with a higher incarnation clears it")
   void packetOfTheSuspectClearsIt() {
     List<Actor> others = harness.members(3);
     Actor subject = others.get(0);
@@ -283,7 +280,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 53: old records do not bring a leaving node back")
+  @DisplayName("old records do not bring a leaving node back")
   void leavingNodeStaysLeft() {
     Actor b = harness.member("b");
     b.answers = false;
@@ -297,7 +294,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-D 54: a view that was read does not change")
+  @DisplayName("a view that was read does not change")
   void viewThatWasReadDoesNotChange() {
     Actor b = harness.member("b");
     Membership before = harness.swim.membership();
@@ -309,7 +306,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-C 33: an accusation from another member is passed on with its own accusers")
+  @DisplayName("an accusation from another member is passed on with its own accusers")
   void importedAccusationKeepsItsAccusers() {
     List<Actor> others = harness.members(4);
     Actor subject = others.get(0);
@@ -326,7 +323,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-C 34: the timer of a refuted suspicion has no effect on the next one")
+  @DisplayName("the timer of a refuted suspicion has no effect on the next one")
   void oldTimerOfARefutedSuspicionHasNoEffect() {
     List<Actor> others = harness.members(4);
     Actor subject = others.get(0);
@@ -350,7 +347,7 @@ class StateRulesTest {
   }
 
   @Test
-  @DisplayName("T-E 62: a dead member that pings is told so, and is back once it refutes")
+  @DisplayName("a dead member that pings is told so, and is back once it refutes")
   void deadMemberThatPingsIsToldAndComesBack() {
     List<Actor> others = harness.members(3);
     Actor subject = others.get(0);

@@ -51,7 +51,7 @@ class StateTest {
   }
 
   @Test
-  @DisplayName("T-J 130: each change is one event at each member, and shows only this change")
+  @DisplayName("each change is one event at each member, and shows only this change")
   void eachChangeIsOneEventEverywhere() {
     Seeds.each(
         5,
@@ -60,7 +60,7 @@ class StateTest {
           SimNode owner = sim.node(3);
           owner.put("colour", "blue");
           sim.runUntilConverged(Duration.ofSeconds(5));
-          owner.put("colour", "blue"); // T-J 121: no change
+          owner.put("colour", "blue"); // no change
           owner.put("colour", "green");
           sim.runUntilConverged(Duration.ofSeconds(5));
           sim.run(Duration.ofSeconds(10));
@@ -77,8 +77,7 @@ class StateTest {
   }
 
   @Test
-  @DisplayName(
-      "T-J 123, T-G 95: the largest state reaches all members, under loss, in small packets")
+  @DisplayName("the largest state reaches all members, under loss, in small packets")
   void largestStateReachesAllMembers() {
     Seeds.each(
         5,
@@ -95,7 +94,7 @@ class StateTest {
   }
 
   @Test
-  @DisplayName("T-G 96: a state beyond the limits is refused at the call, and changes nothing")
+  @DisplayName("a state beyond the limits is refused at the call, and changes nothing")
   void stateBeyondTheLimitsIsRefusedAtTheCall() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Member before = harness.swim.membership().self();
@@ -109,8 +108,7 @@ class StateTest {
   }
 
   @Test
-  @DisplayName(
-      "T-J 128: a deleted key stays deleted, also after a cut longer than deletions are kept")
+  @DisplayName("a deleted key stays deleted, also after a cut longer than deletions are kept")
   void deletedKeyStaysDeleted() {
     Seeds.each(
         3,
@@ -144,7 +142,7 @@ class StateTest {
   }
 
   @Test
-  @DisplayName("T-J 131: a hundred members with a kilobyte each converge within the budget")
+  @DisplayName("a hundred members with a kilobyte each converge within the budget")
   void hundredMembersWithMuchStateConverge() {
     Seeds.each(
         1,

@@ -20,7 +20,7 @@ class HostileBytesTest {
   private final PacketReader reader = new PacketReader(Samples.CLUSTER, new ProtocolRange(1, 255));
 
   @Test
-  @DisplayName("T-G 102: a packet cut at any length is refused")
+  @DisplayName("a packet cut at any length is refused")
   void packetCutAtAnyLengthIsRefused() {
     byte[] whole = everything();
     for (int length = 0; length < whole.length; length++) {
@@ -29,7 +29,7 @@ class HostileBytesTest {
   }
 
   @Test
-  @DisplayName("T-G 102: a packet cut at any length under a good checksum does no harm")
+  @DisplayName("a packet cut at any length under a good checksum does no harm")
   void packetCutAtAnyLengthUnderAGoodChecksumDoesNoHarm() {
     byte[] whole = everything();
     int read = 0;
@@ -40,7 +40,7 @@ class HostileBytesTest {
   }
 
   @Test
-  @DisplayName("T-G 102: a packet with any one bit flipped is refused")
+  @DisplayName("a packet with any one bit flipped is refused")
   void packetWithOneBitFlippedIsRefused() {
     byte[] packet = everything();
     for (int bit = 0; bit < packet.length * 8; bit++) {
@@ -51,7 +51,7 @@ class HostileBytesTest {
   }
 
   @Test
-  @DisplayName("T-G 102: any one bit flipped under a good checksum does no harm")
+  @DisplayName("any one bit flipped under a good checksum does no harm")
   void packetWithOneBitFlippedUnderAGoodChecksumDoesNoHarm() {
     for (Message message : Samples.oneOfEach()) {
       byte[] packet = RawPacket.of(Samples.HEADER, message);
@@ -98,7 +98,7 @@ class HostileBytesTest {
   }
 
   @Test
-  @DisplayName("T-G 104: declared counts and lengths allocate nothing that is not there")
+  @DisplayName("declared counts and lengths allocate nothing that is not there")
   void declaredCountsAllocateNothingThatIsNotThere() {
     byte[][] claims = {
       RawPacket.withBody(MessageType.FETCH, "ffffffff07"),

@@ -141,7 +141,7 @@ class MessageRulesTest {
           BUSY           | 0102030405060708 01 04 00000000 0001               | a wildcard, multicast or broadcast address
           BUSY           | 0102030405060708 09                                | a number above its limit
           """)
-  @DisplayName("T-G 102, 104: a message that breaks a rule is malformed")
+  @DisplayName("a message that breaks a rule is malformed")
   void messageThatBreaksARuleIsMalformed(MessageType type, String body, String rule) {
     byte[] packet = RawPacket.withBody(type, body);
 

@@ -33,7 +33,7 @@ class PacketReaderTest {
   }
 
   @Test
-  @DisplayName("T-G 102: zero-length packets, foreign bytes and bad checksums are malformed")
+  @DisplayName("zero-length packets, foreign bytes and bad checksums are malformed")
   void invalidPacketIsRefusedForTheRightReason() {
     byte[] good = RawPacket.of(header(3), PAGE);
 
@@ -84,7 +84,7 @@ class PacketReaderTest {
   }
 
   @Test
-  @DisplayName("T-G 102: a message of an unknown type is skipped and counted")
+  @DisplayName("a message of an unknown type is skipped and counted")
   void messageOfAnUnknownTypeIsSkipped() throws MalformedPacketException {
     Packet packet = readTail("c8 03 ffffff" + PAGE_HEX + "7f 00" + PAGE_HEX);
 
@@ -143,7 +143,7 @@ class PacketReaderTest {
   }
 
   @Test
-  @DisplayName("T-G 101: of a packet whose tail is cut short, the good messages are used")
+  @DisplayName("of a packet whose tail is cut short, the good messages are used")
   void goodMessagesBeforeACutTailAreUsed() throws MalformedPacketException {
     byte[] whole = RawPacket.of(Samples.HEADER, JOIN, PAGE);
     int joinEnds = whole.length - PacketWriter.sizeOf(PAGE);
@@ -155,7 +155,7 @@ class PacketReaderTest {
   }
 
   @Test
-  @DisplayName("T-G 101: messages after a malformed one are lost")
+  @DisplayName("messages after a malformed one are lost")
   void messagesAfterAMalformedOneAreLost() throws MalformedPacketException {
     Packet packet = readTail(PAGE_HEX + "c8 00" + "35 07 00000000000007" + PAGE_HEX);
 
@@ -169,7 +169,7 @@ class PacketReaderTest {
   }
 
   @Test
-  @DisplayName("T-G 102: lengths that overflow are malformed")
+  @DisplayName("lengths that overflow are malformed")
   void lengthsThatOverflowAreMalformed() {
     assertThat(refusalOfTail("35")).isEqualTo(MALFORMED);
     assertThat(refusalOfTail("35 09 0000000000000007")).isEqualTo(MALFORMED);

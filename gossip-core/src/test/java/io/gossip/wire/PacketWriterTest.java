@@ -26,7 +26,7 @@ class PacketWriterTest {
   private final PacketReader reader = new PacketReader(Samples.CLUSTER, new ProtocolRange(1, 255));
 
   @Test
-  @DisplayName("T-G 95: a packet never exceeds its budget, header and checksum included")
+  @DisplayName("a packet never exceeds its budget, header and checksum included")
   void packetNeverExceedsItsBudget() throws MalformedPacketException {
     for (int seed = 0; seed < 3_000; seed++) {
       RandomMessages random = new RandomMessages(seed);

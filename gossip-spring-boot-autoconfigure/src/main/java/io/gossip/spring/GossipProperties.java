@@ -315,9 +315,9 @@ public record GossipProperties(
    * @param retryBrokenCalls Whether a GET, HEAD or OPTIONS whose connection breaks before the
    *     answer is retried once at another instance, and a PUT or DELETE on the connection to a
    *     former process. Needs repeat-unsent-calls.
-   * @param endLostCalls Whether a call that waits for a vanished host is ended.
+   * @param endLostCalls Whether a call that waits for a vanished host is aborted.
    * @param endLostCallsAfter How long a host must be silent before the calls that wait for it are
-   *     ended.
+   *     aborted.
    * @param slowStart How long a new instance gets fewer calls while it is slower than the others. 0
    *     turns this off.
    * @param zoneSpillOver Whether zone-preference also calls other zones while the instances of this
@@ -380,11 +380,12 @@ public record GossipProperties(
    * returns after it was declared dead, by 500 when it restarts after a crash, and by 250 when a
    * suspicion was wrong.
    *
-   * @param enabled Whether instances that fail and return often are called last.
+   * @param enabled Whether instances that fail and return often get no calls while enough others
+   *     remain.
    * @param halfLife Time in which a flap score halves.
-   * @param suppress Flap score above which an instance is called last.
+   * @param suppress Flap score above which an instance is avoided.
    * @param reuse Flap score at which an instance is called normally again.
-   * @param maxSuppress Longest time for which an instance is called last after its latest return.
+   * @param maxSuppress Longest time for which an instance is avoided after its latest return.
    */
   public record FlapDamping(
       @DefaultValue("true") boolean enabled,

@@ -11,9 +11,6 @@ import org.springframework.util.unit.DataSize;
  * Settings of the protocol in {@code gossip.swim.*}. A setting that is absent has the value of the
  * profile. {@link io.gossip.swim.SwimConfig} has the formulas and the sources of the defaults.
  *
- * <p>docs/reference/CONFIGURATION.md describes the properties with the same texts as the parameters
- * here. A test compares them, so change both.
- *
  * @param probeInterval Length of a protocol period. The node probes one member in each period.
  * @param probeTimeout Longest wait for the answer to a ping before relays and TCP are tried.
  * @param probeTimeoutFloor Shortest wait for the answer to a ping, even if answers are usually
@@ -32,7 +29,7 @@ import org.springframework.util.unit.DataSize;
  *     clusters of fewer than 5 members.
  * @param deathShare Share of the members, but at least two, that one node can declare dead within
  *     five protocol periods without evidence of a crash.
- * @param partitionHold Longest time for which the silent members of a zone that is cut off are not
+ * @param partitionHold Longest time for which the silent members of an unreachable zone are not
  *     declared dead. 0 turns this off.
  * @param gossipInterval Time between two gossip rounds while there is news.
  * @param eagerInterval Average time between two broadcasts of urgent news in the whole cluster,

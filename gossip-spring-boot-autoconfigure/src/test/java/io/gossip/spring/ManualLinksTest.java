@@ -62,12 +62,11 @@ class ManualLinksTest {
   }
 
   @Test
-  void indexListsEachPageButTheDecisions() throws IOException {
+  void indexListsEachPage() throws IOException {
     Path index = ROOT.resolve("docs/README.md");
 
     assertThat(files(".*\\.md"))
         .filteredOn(page -> page.startsWith(ROOT.resolve("docs")) && !page.equals(index))
-        .filteredOn(page -> !page.startsWith(ROOT.resolve("docs/contributing/adr")))
         .isNotEmpty()
         .isSubsetOf(linksOf(index).map(Link::file).toList());
   }

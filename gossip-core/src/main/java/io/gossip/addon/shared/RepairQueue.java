@@ -17,7 +17,7 @@ import java.util.function.LongFunction;
 
 /**
  * The packets of repairs that wait for bandwidth, or for the proof that their receiver is at its
- * address (ADR 10). What waits too long is dropped: the next comparison finds the same.
+ * address. What waits too long is dropped: the next comparison finds the same.
  */
 public final class RepairQueue {
 

@@ -6,9 +6,9 @@ import io.gossip.swim.view.Zones;
 import io.gossip.wire.UnreachableZone;
 
 /**
- * Takes over the holds of other members, if they began before this node started (ADR 18). This node
- * would otherwise call the members of a lost zone, list them for minutes after all others have
- * removed them, and pass them on to the next joiner.
+ * Takes over the holds of other members, if they began before this node started. This node would
+ * otherwise call the members of a lost zone, list them for minutes after all others have removed
+ * them, and pass them on to the next joiner.
  */
 final class InheritedHolds {
   private final long wholeHold;

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * Notices that many processes have been killed at once: three members have closed their watch links
  * with this node together, and refuse connections. A firewall closes no links. So further refusals
- * show crashes too, also those of members that only other victims have watched (ADR 18).
+ * show crashes too, also those of members that only other victims have watched.
  */
 final class MassCrash {
   private static final int CLOSED_LINKS = 3;

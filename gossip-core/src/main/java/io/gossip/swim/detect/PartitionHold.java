@@ -18,7 +18,7 @@ import java.util.List;
 /**
  * Distinguishes a zone that is cut off from members that have died. When several members of a zone
  * or region are silent and no other member there answers, the whole zone is declared unreachable at
- * once. For some time its members are not declared dead (ours; ADR 18).
+ * once. For some time its members are not declared dead (ours).
  *
  * <p>A zone is checked when three of its members are suspected, and before one of them is declared
  * dead, unless a member has just answered a probe. The check probes some of its other members. If

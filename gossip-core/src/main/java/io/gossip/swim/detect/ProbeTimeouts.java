@@ -6,7 +6,7 @@ import io.gossip.swim.view.Peer;
 /**
  * Calculates how long this node waits for answers, and how often it probes. The times depend on the
  * measured round trips, and grow when this node's local health gets worse (Lifeguard's LHA-Probe,
- * §III-A; ADR 12).
+ * §III-A).
  */
 final class ProbeTimeouts {
 

@@ -120,7 +120,7 @@ public final class PacketSizeProbes {
 
   private void begin(long now, Peer peer, int pairs) {
     trial = new Trial(peer, pairs);
-    // Not at once: the sender that led here must not get more bytes than it sent (ADR 10).
+    // Not at once: the sender that led here must not get more bytes than it sent.
     nextStep.at(now + DELAY_NANOS);
   }
 

@@ -104,7 +104,7 @@ public final class Requests {
 
   /**
    * Runs an action once a member has shown that it is at its address, if it does so soon. Only then
-   * may it get more bytes than it has sent (ADR 10). So not even the ping is a direct reply.
+   * may it get more bytes than it has sent. So not even the ping is a direct reply.
    */
   public void whenProven(long now, Peer member, Timers.Action action) {
     if (member.isEchoed()) {

@@ -7,7 +7,7 @@ import io.gossip.wire.Update;
 /**
  * Notices that more members start or change than rumors carry well. A rumor reaches each member a
  * dozen times. So in a storm, this node spreads no rumors of new members or of the state of others,
- * and fetches what it lacks instead (ADR 52). News of whether members are alive spreads as always.
+ * and fetches what it lacks instead. News of whether members are alive spreads as always.
  */
 public final class Storm {
   private static final int NEWS_AT_ONCE = 16;

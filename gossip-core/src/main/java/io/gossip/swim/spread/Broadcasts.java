@@ -20,9 +20,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The range broadcast, which tells each member once (ADR 39). The first sender divides the handles
- * into ranges and gives each to one member, which divides its range again. Members need not have
- * equal views for that.
+ * The range broadcast, which tells each member once. The first sender divides the handles into
+ * ranges and gives each to one member, which divides its range again. Members need not have equal
+ * views for that.
  */
 public final class Broadcasts {
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how far and how fast changes of this node's own state spread, by samples. It needs no
- * clock but this node's (ADR 36). Two things show whether a member has the last change:
+ * clock but this node's. Two things show whether a member has the last change:
  *
  * <ul>
  *   <li>its answer to a ping says which version of this node's state it has;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The view hash in parts: sums over the active members, in buckets by the first bits of their
- * handles. Any number of bits can be used. So two views can be compared bucket by bucket (ADR 17).
+ * handles. Any number of bits can be used. So two views can be compared bucket by bucket.
  *
  * <p>Only the leaves are kept, and only after they are needed for the first time: a small view, or
  * one that agrees with all others, costs nothing. The sums of a coarser level are added up from the

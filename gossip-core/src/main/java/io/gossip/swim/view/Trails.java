@@ -10,10 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records what speaks for and against members, for people to read (ADR 34). No decision depends on
- * it.
- */
+/** Records what speaks for and against members, for people to read. No decision depends on it. */
 public final class Trails {
 
   /** The most accusers that are added to a trail when another member declares the member dead. */

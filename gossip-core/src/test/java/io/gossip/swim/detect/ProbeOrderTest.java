@@ -15,7 +15,7 @@ class ProbeOrderTest {
   private final ProbeOrder order = new ProbeOrder(new SplittableRandom(42));
 
   @Test
-  @DisplayName("T-A 11: five members are probed once in five periods, and then in another order")
+  @DisplayName("five members are probed once in five periods, and then in another order")
   void eachIsProbedOncePerRoundInAFreshOrder() {
     addAll(1, 2, 3, 4, 5);
     Set<List<Long>> orders = new LinkedHashSet<>();
@@ -28,7 +28,7 @@ class ProbeOrderTest {
   }
 
   @Test
-  @DisplayName("T-A 12: whichever member is removed, no other is skipped or probed twice")
+  @DisplayName("whichever member is removed, no other is skipped or probed twice")
   void removalLeavesTheRoundOfTheOthersAsItWas() {
     for (int taken = 0; taken <= 10; taken++) {
       for (long removed = 1; removed <= 10; removed++) {
@@ -62,7 +62,7 @@ class ProbeOrderTest {
   }
 
   @Test
-  @DisplayName("T-A 13: only eligible members are probed, each once per round")
+  @DisplayName("only eligible members are probed, each once per round")
   void onlyTheEligibleAreProbed() {
     addAll(1, 2, 3, 4, 5, 6);
     for (int round = 0; round < 5; round++) {

@@ -177,7 +177,7 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("T-K 136: UDP that is blocked one way is reported at both ends")
+  @DisplayName("UDP that is blocked one way is reported at both ends")
   void udpThatIsBlockedOneWayIsReportedAtBothEndsAfterTheNextProbe() {
     Seeds.each(
         SEEDS,
@@ -224,7 +224,7 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("T-K 137: TCP that is blocked between two members is reported")
+  @DisplayName("TCP that is blocked between two members is reported")
   void tcpThatIsBlockedBetweenTwoMembersIsReportedWithTheOtherOne() {
     Seeds.each(
         SEEDS,

@@ -29,7 +29,7 @@ class AddressFamilyTest {
   private static final long STREAM = -1;
 
   @Test
-  @DisplayName("T-F 143: a joiner that does not reach the seed's address family is refused")
+  @DisplayName("a joiner that does not reach the seed's address family is refused")
   void joinerWithOnlyTheOtherFamilyIsToldTheCauseAndNoMemberLearnsOfIt() {
     Simulation sim = grown(1, 3);
     SimNode joiner = sim.start(sim.spec(3).at(IPV6));

@@ -97,8 +97,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName(
-      "T-F 73, 74: a joiner that cannot be reached is refused with the reason, until it can")
+  @DisplayName("a joiner that cannot be reached is refused with the reason, until it can")
   void joinerThatCannotBeReachedIsRefused() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor joiner = harness.stranger("joiner");
@@ -132,7 +131,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 71: a joiner that speaks no common version is refused with the reason")
+  @DisplayName("a joiner that speaks no common version is refused with the reason")
   void joinerOfAnotherVersionIsRefused() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor joiner = harness.stranger("joiner");
@@ -149,7 +148,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 142: a joiner from before protocol version 6 is refused with the reason")
+  @DisplayName("a joiner from before protocol version 6 is refused with the reason")
   void joinerFromBeforeTheReleaseIsToldToUpgrade() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor joiner = harness.stranger("joiner");
@@ -166,7 +165,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 76, T-I 116: a leave that overtakes the join of its member is final")
+  @DisplayName("a leave that overtakes the join of its member is final")
   void leaveThatOvertakesTheJoinIsFinal() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor messenger = harness.member("b");
@@ -188,7 +187,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 66: a repair passes on a death as a suspicion")
+  @DisplayName("a repair passes on a death as a suspicion")
   void repairPassesOnADeathAsASuspicion() {
     SingleNodeHarness harness =
         new SingleNodeHarness(
@@ -213,7 +212,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 67: a repair passes on a leave as a leave")
+  @DisplayName("a repair passes on a leave as a leave")
   void repairPassesOnALeaveAsALeave() {
     SingleNodeHarness harness = new SingleNodeHarness();
     List<Actor> members = harness.members(2);
@@ -260,7 +259,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 89, 90: departed members are forgotten after their time, and not brought back")
+  @DisplayName("departed members are forgotten after their time, and not brought back")
   void departedAreForgottenAndOldNewsDoesNotBringThemBack() {
     SingleNodeHarness harness = withShortRetention(Duration.ofHours(1));
     List<Actor> members = harness.members(3);
@@ -296,7 +295,7 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("T-F 91: when the tombstone is gone the member may join again")
+  @DisplayName("when the tombstone is gone the member may join again")
   void memberWhoseTombstoneIsGoneMayJoinAgain() {
     SingleNodeHarness harness = withShortRetention(Duration.ofMinutes(5));
     List<Actor> members = harness.members(2);

@@ -94,7 +94,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  @DisplayName("T-F 141: a known member or a current seed address is a proof")
+  @DisplayName("a known member or a current seed address is a proof")
   void knownMemberIsAProofAlsoAfterItWasForgotten() {
     Actor member = harness.member("member");
     assertThat(proofWith(List.of(5L, member.handle()))).isEqualTo(Proof.MEMBER);

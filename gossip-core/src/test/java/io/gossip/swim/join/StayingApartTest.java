@@ -52,7 +52,7 @@ class StayingApartTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("T-F 139: a reused address alone does not join two clusters")
+  @DisplayName("a reused address alone does not join two clusters")
   void addressOfAMemberThatLeftGoesToTheOtherEnvironment(Seeding seeding) {
     Seeds.each(
         SEEDS,
@@ -65,7 +65,7 @@ class StayingApartTest {
   }
 
   @Test
-  @DisplayName("T-F 140: records in a datagram for another process are not believed")
+  @DisplayName("records in a datagram for another process are not believed")
   void gossipForAMemberWhoseEndIsNotKnownYetReachesTheOtherEnvironment() {
     Seeds.each(
         SEEDS,

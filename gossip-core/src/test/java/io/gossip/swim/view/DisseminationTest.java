@@ -19,7 +19,7 @@ class DisseminationTest {
   private final Dissemination rumors = new Dissemination(3, 1_000, DisseminationTest::sizeOf);
 
   @Test
-  @DisplayName("T-G 92: a rumor is told λ · ⌈log10(n + 1)⌉ times, at least once")
+  @DisplayName("a rumor is told λ · ⌈log10(n + 1)⌉ times, at least once")
   void transmissionsGrowWithTheLogarithm() {
     assertThat(rumors.limit(0)).isEqualTo(1);
     assertThat(rumors.limit(1)).isEqualTo(3);
@@ -31,7 +31,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 92: where there is no other member, a rumor is told once")
+  @DisplayName("where there is no other member, a rumor is told once")
   void loneMemberTellsOnce() {
     rumors.add(left(1), false);
     assertThat(tell(0, 1_000)).containsExactly(left(1));
@@ -39,7 +39,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 93: only the newest rumor about a member is told, and its count begins anew")
+  @DisplayName("only the newest rumor about a member is told, and its count begins anew")
   void newerNewsTakesThePlaceOfOlder() {
     rumors.add(left(1), false);
     rumors.add(suspect(2, 0), false);
@@ -66,7 +66,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 94: the rumor told least goes first, then the larger, then the older")
+  @DisplayName("the rumor told least goes first, then the larger, then the older")
   void leastToldGoFirst() {
     rumors.add(left(1), false);
     tell(MEMBERS, 1_000);
@@ -77,7 +77,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 94: smaller rumors pass one that is too large for the rest of a packet")
+  @DisplayName("smaller rumors pass one that is too large for the rest of a packet")
   void smallerRumorsPassOneThatDoesNotFit() {
     for (int i = 1; i <= 50; i++) {
       rumors.add(suspect(i, 0), false);
@@ -89,7 +89,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 95: a packet is filled up to its limit, by the sizes of the codec")
+  @DisplayName("a packet is filled up to its limit, by the sizes of the codec")
   void packetIsFilled() {
     Dissemination measured = new Dissemination(3, 1_000, PacketWriter::sizeOf);
     for (int i = 1; i <= 200; i++) {
@@ -124,7 +124,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 97: a rumor told often enough is gone")
+  @DisplayName("a rumor told often enough is gone")
   void rumorsAge() {
     rumors.add(left(1), false);
     assertThat(countUntilEmpty(left(1))).isEqualTo(6);
@@ -132,7 +132,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 98: when there is no room, the rumor told most often is dropped and counted")
+  @DisplayName("when there is no room, the rumor told most often is dropped and counted")
   void fullQueueKeepsTheFreshest() {
     Dissemination small = new Dissemination(3, 3, DisseminationTest::sizeOf);
     small.add(left(1), false);
@@ -216,7 +216,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 99: a state among 1,000 rumors about members is told in the first packet")
+  @DisplayName("a state among 1,000 rumors about members is told in the first packet")
   void stateDoesNotStarve() {
     for (int i = 1; i <= 900; i++) {
       rumors.add(left(i), false);
@@ -227,7 +227,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 99: a state larger than a quarter of a packet is told in the fourth packet")
+  @DisplayName("a state larger than a quarter of a packet is told in the fourth packet")
   void largeStateIsToldWithinFourPackets() {
     for (int i = 1; i <= 900; i++) {
       rumors.add(left(i), false);
@@ -241,7 +241,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 99: while both kinds wait, state gets no more than a quarter")
+  @DisplayName("while both kinds wait, state gets no more than a quarter")
   void membershipDoesNotStarve() {
     for (int i = 1; i <= 400; i++) {
       rumors.add(left(i), false);
@@ -310,7 +310,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 100: where there is room every rumor is told, superseded or removed")
+  @DisplayName("where there is room every rumor is told, superseded or removed")
   void noRumorIsLostWhileThereIsRoom() {
     for (int seed = 0; seed < 50; seed++) {
       Dissemination queue = new Dissemination(2, 80, DisseminationTest::sizeOf);
@@ -320,7 +320,7 @@ class DisseminationTest {
   }
 
   @Test
-  @DisplayName("T-G 100: where there is no room, every rumor that was never told is counted")
+  @DisplayName("where there is no room, every rumor that was never told is counted")
   void rumorsLostForLackOfRoomAreCounted() {
     for (int seed = 0; seed < 50; seed++) {
       Dissemination queue = new Dissemination(2, 20, DisseminationTest::sizeOf);

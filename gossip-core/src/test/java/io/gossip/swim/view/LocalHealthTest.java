@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LocalHealthTest {
 
   @Test
-  @DisplayName("T-B 18: the score stays within 0 and its maximum")
+  @DisplayName("the score stays within 0 and its maximum")
   void scoreIsClamped() {
     LocalHealth health = new LocalHealth(7);
     assertThat(health.score()).isZero();
@@ -25,7 +25,7 @@ class LocalHealthTest {
   }
 
   @Test
-  @DisplayName("T-B 19: with score s every wait is s + 1 times as long")
+  @DisplayName("with score s every wait is s + 1 times as long")
   void waitsGrowWithTheScore() {
     LocalHealth health = new LocalHealth(7);
     assertThat(health.scale(500)).isEqualTo(500);

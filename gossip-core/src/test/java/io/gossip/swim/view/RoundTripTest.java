@@ -51,7 +51,7 @@ class RoundTripTest {
   }
 
   @Test
-  @DisplayName("T-K 133: a time below 0 or above 10 s is no measurement")
+  @DisplayName("a time below 0 or above 10 s is no measurement")
   void impossibleTimesChangeNothing() {
     roundTrip.sample(-1);
     roundTrip.sample(10_000 * MILLI + 1);
@@ -63,7 +63,7 @@ class RoundTripTest {
   }
 
   @Test
-  @DisplayName("T-K 133: the estimate stays within what was measured, after any sequence")
+  @DisplayName("the estimate stays within what was measured, after any sequence")
   void estimateStaysFinite() {
     SplittableRandom random = new SplittableRandom(133);
     for (int i = 0; i < 100_000; i++) {

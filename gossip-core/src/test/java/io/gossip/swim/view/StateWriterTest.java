@@ -41,7 +41,7 @@ public class StateWriterTest {
   }
 
   @Test
-  @DisplayName("T-J 121: setting the same value is no change")
+  @DisplayName("setting the same value is no change")
   void sameValueIsNoChange() {
     HeldState state = HeldState.own(map("a", "1"));
     Map<String, String> view = state.view();
@@ -189,7 +189,7 @@ public class StateWriterTest {
   }
 
   @Test
-  @DisplayName("T-J 123: runs are cut in the order of versions and follow each other")
+  @DisplayName("runs are cut in the order of versions and follow each other")
   void runsFollowEachOther() {
     Map<String, String> entries = new TreeMap<>();
     for (int i = 10; i < 40; i++) {
@@ -212,7 +212,7 @@ public class StateWriterTest {
   }
 
   @Test
-  @DisplayName("T-G 95: no run exceeds the bytes it was given")
+  @DisplayName("no run exceeds the bytes it was given")
   void runsKeepWithinTheirBudget() {
     Map<String, String> entries = new TreeMap<>();
     for (int i = 10; i < 60; i++) {
@@ -239,8 +239,7 @@ public class StateWriterTest {
   }
 
   @Test
-  @DisplayName(
-      "T-J 125: a replica that may have missed a purged deletion is sent all entries again")
+  @DisplayName("a replica that may have missed a purged deletion is sent all entries again")
   void laggingPeerIsSentAReset() {
     HeldState state = HeldState.own(map("a", "1", "b", "2", "c", "3"));
     state.write(0, changes("a", null));

@@ -17,7 +17,7 @@ class SuspicionTest {
   private static final long FLOOR = 40 * SECOND;
 
   @Test
-  @DisplayName("T-C 27: k = 3, min 2 s, max 30 s: 30 s, then 14 s left, 4.81 s left, due")
+  @DisplayName("k = 3, min 2 s, max 30 s: 30 s, then 14 s left, 4.81 s left, due")
   void everyConfirmationShrinksIt() {
     Suspicion suspicion = suspicion(3);
     suspicion.accuse(new Charge(1, Evidence.UNANSWERED));
@@ -32,7 +32,7 @@ class SuspicionTest {
   }
 
   @Test
-  @DisplayName("T-C 28: where no confirmation is expected, a suspicion runs at its minimum")
+  @DisplayName("where no confirmation is expected, a suspicion runs at its minimum")
   void withoutExpectedConfirmationsItIsAtItsMinimum() {
     Suspicion suspicion = suspicion(0);
     suspicion.accuse(new Charge(1, Evidence.UNANSWERED));
@@ -40,7 +40,7 @@ class SuspicionTest {
   }
 
   @Test
-  @DisplayName("T-C 30: a repeated accusation changes nothing, not even that of the first accuser")
+  @DisplayName("a repeated accusation changes nothing, not even that of the first accuser")
   void repeatedAccusationsAreNoNews() {
     Suspicion suspicion = suspicion(3);
     assertThat(suspicion.accuse(new Charge(1, Evidence.UNANSWERED))).isTrue();
@@ -56,7 +56,7 @@ class SuspicionTest {
   }
 
   @Test
-  @DisplayName("T-C 31: accusers beyond the expected number are ignored")
+  @DisplayName("accusers beyond the expected number are ignored")
   void accusersBeyondTheExpectedNumberAreIgnored() {
     Suspicion suspicion = suspicion(2);
     for (int accuser = 1; accuser <= 3; accuser++) {
@@ -68,7 +68,7 @@ class SuspicionTest {
   }
 
   @Test
-  @DisplayName("T-C 35: however many accuse, the set stays within its bound")
+  @DisplayName("however many accuse, the set stays within its bound")
   void accusersAreBounded() {
     Suspicion suspicion = suspicion(4);
     Evidence[] kinds = Evidence.values();

@@ -106,7 +106,6 @@ public record GossipDescriptor(
 
   /**
    * How many members have the same view, and how changes of this node's state spread.
-   * docs/reference/METERS.md explains how each value is measured.
    *
    * @param heard members that this node heard directly within the last ten protocol periods
    * @param agreeing how many of these had the same view

@@ -8,10 +8,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Timer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,60 +19,32 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the documentation page on meters, and computes the rows that it should have. */
+/** The rows of the manual's table of meters. */
 final class MetersPage {
 
-  static final Path PAGE = Path.of("..", "docs", "reference", "METERS.md");
-
-  private static final Pattern NAME = Pattern.compile("`(gossip\\.[a-z.]+)`");
+  static final List<String> HEADINGS = List.of("meter", "type", "tags", "meaning");
 
   private MetersPage() {}
 
-  /** Returns the rows of the tables on the page. */
-  static List<String> rows() {
-    return text().lines().filter(line -> line.startsWith("| `gossip.")).toList();
-  }
-
-  /** Returns the meters that are on no chart, according to the page. */
-  static Set<String> notCharted() {
-    String page = text();
-    int begin = page.indexOf("## Not on the dashboard");
-    String section = page.substring(begin, page.indexOf("\n## ", begin + 1));
-    return NAME.matcher(section).results().map(found -> found.group(1)).collect(Collectors.toSet());
-  }
-
-  private static String text() {
-    try {
-      return Files.readString(PAGE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Returns the rows that the page should have, one for each name. */
-  static List<String> rows(List<Meter> meters, List<Observed.Sample> samples) {
+  /** Returns one row for each name. */
+  static List<List<String>> rows(List<Meter> meters) {
     Map<String, List<Meter>> byName =
         meters.stream()
             .collect(
                 Collectors.groupingBy(
                     meter -> meter.getId().getName(), TreeMap::new, Collectors.toList()));
-    return byName.entrySet().stream().map(e -> row(e.getKey(), e.getValue(), samples)).toList();
+    return byName.entrySet().stream().map(e -> row(e.getKey(), e.getValue())).toList();
   }
 
-  private static String row(String name, List<Meter> meters, List<Observed.Sample> samples) {
-    return "| `%s` | %s | %s | %s | %s | %s |"
-        .formatted(
-            name,
-            one(meters.stream().map(MetersPage::type).collect(Collectors.toSet())),
-            one(meters.stream().map(MetersPage::unit).collect(Collectors.toSet())),
-            tags(meters),
-            one(
-                meters.stream()
-                    .map(m -> Objects.requireNonNull(m.getId().getDescription()))
-                    .collect(Collectors.toSet())),
-            prometheus(name, samples).stream()
-                .map(each -> "`" + each + "`")
-                .collect(Collectors.joining(", ")));
+  private static List<String> row(String name, List<Meter> meters) {
+    return List.of(
+        "`" + name + "`",
+        one(meters.stream().map(meter -> type(meter) + unit(meter)).collect(Collectors.toSet())),
+        tags(meters),
+        one(
+            meters.stream()
+                .map(meter -> Objects.requireNonNull(meter.getId().getDescription()))
+                .collect(Collectors.toSet())));
   }
 
   private static String one(Set<String> values) {
@@ -97,7 +65,7 @@ final class MetersPage {
 
   private static String unit(Meter meter) {
     String unit = meter.getId().getBaseUnit();
-    return unit == null ? "–" : unit;
+    return unit == null ? "" : ", " + unit;
   }
 
   private static String tags(List<Meter> meters) {
@@ -112,12 +80,11 @@ final class MetersPage {
     values.remove("cluster");
     values.computeIfPresent("member", (key, seen) -> Set.of("ids of members, none"));
     values.computeIfPresent("service", (key, seen) -> Set.of("names of services, _others"));
+    values.computeIfPresent("name", (key, seen) -> Set.of("names of numbers"));
     values.computeIfPresent("status", (key, seen) -> statuses());
-    return values.isEmpty()
-        ? "–"
-        : values.entrySet().stream()
-            .map(tag -> "`" + tag.getKey() + "`: " + String.join(", ", tag.getValue()))
-            .collect(Collectors.joining("; "));
+    return values.entrySet().stream()
+        .map(tag -> "`" + tag.getKey() + "`: " + String.join(", ", tag.getValue()))
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns all statuses, because one application alone does not show all of them. */

@@ -1,9 +1,12 @@
 package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gossip.spring.Cluster;
+import io.gossip.spring.GeneratedTable;
 import io.micrometer.core.instrument.Meter;
-import java.util.List;
+import java.io.IOException;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,11 +28,23 @@ class MetersPageTest {
   }
 
   @Test
-  void thePageHasARowForEachMeterAndNoOther() {
-    List<String> expected = MetersPage.rows(application.meters(), application.scrape());
-    assertThat(MetersPage.rows())
-        .as("rows should be\n%s\n", String.join("\n", expected))
-        .containsExactlyInAnyOrderElementsOf(expected);
+  void thePageHasARowForEachMeterAndNoOther() throws IOException {
+    try (Observed everything =
+        new Observed(
+            "spring.cloud.bus.enabled=true",
+            "gossip.numbers.threads=jvm.threads.live",
+            "gossip.dns.port=0",
+            "gossip.eureka.port=0")) {
+      await()
+          .atMost(Cluster.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(everything.meters())
+                  .extracting(meter -> meter.getId().getName())
+                  .contains("gossip.numbers.age"));
+
+      new GeneratedTable("docs/reference/METERS.md", "meters")
+          .assertHas(MetersPage.HEADINGS, MetersPage.rows(everything.meters()));
+    }
   }
 
   @Test

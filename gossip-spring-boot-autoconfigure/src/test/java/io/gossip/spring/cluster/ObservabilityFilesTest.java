@@ -31,6 +31,34 @@ class ObservabilityFilesTest {
 
   private static final Path FOLDER = Path.of("..", "docs", "observability");
 
+  /** Meters of add-ons, and those for rare questions. */
+  private static final Set<String> NOT_CHARTED =
+      Set.of(
+          "gossip.cache.clears",
+          "gossip.cache.evictions",
+          "gossip.cache.fills.dropped",
+          "gossip.convergence.sampled",
+          "gossip.loadbalancer.calls.lost",
+          "gossip.loadbalancer.calls.repeated",
+          "gossip.packets.handled",
+          "gossip.paths.narrowed",
+          "gossip.probes.started",
+          "gossip.range.broadcasts",
+          "gossip.revocation.entries",
+          "gossip.revocation.failures",
+          "gossip.revocation.refusing",
+          "gossip.revocation.stale",
+          "gossip.settings.failures",
+          "gossip.settings.file.problems",
+          "gossip.settings.keys",
+          "gossip.settings.writes",
+          "gossip.sync.duration",
+          "gossip.tasks.failed",
+          "gossip.tombstones.dropped",
+          "gossip.watch.links.opened",
+          "gossip.watch.links.refused",
+          "gossip.zones.held");
+
   /** The labels that Prometheus adds to all time series. */
   private static final Set<String> ITS_OWN = Set.of("instance", "job");
 
@@ -139,7 +167,7 @@ class ObservabilityFilesTest {
             .filter(meter -> meter.getValue().stream().noneMatch(charted::contains))
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
-    assertThat(MetersPage.notCharted()).isEqualTo(missing);
+    assertThat(missing).isEqualTo(NOT_CHARTED);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** An application in a cluster of two members, whose meters are read as Prometheus reads them. */
@@ -38,16 +39,19 @@ final class Observed implements AutoCloseable {
   private final Cluster cluster = new Cluster();
   private final ConfigurableApplicationContext application;
 
-  Observed() {
+  Observed(String... further) {
     cluster.plain("stock");
-    application =
-        cluster.web(
-            NothingRevoked.class,
-            "shop",
+    Stream<String> usual =
+        Stream.of(
             "gossip.cache.names=prices",
             "gossip.metrics.all-series=true",
             "gossip.settings.file=target/observed/" + UUID.randomUUID() + ".json",
             "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
+    application =
+        cluster.web(
+            NothingRevoked.class,
+            "shop",
+            Stream.concat(usual, Stream.of(further)).toArray(String[]::new));
     Cluster.awaitMembers(application, 2);
     await()
         .atMost(Cluster.PATIENCE)

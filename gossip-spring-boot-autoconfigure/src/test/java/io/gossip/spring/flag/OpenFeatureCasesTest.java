@@ -21,7 +21,10 @@ import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mock.env.MockEnvironment;
 
-/** The kinds of cases in OpenFeature's specification that docs/add-ons/FLAGS.md lists as met. */
+/**
+ * The kinds of cases in OpenFeature's specification that a flag without variants and rules can
+ * meet.
+ */
 class OpenFeatureCasesTest {
 
   private static final String FLAGS =

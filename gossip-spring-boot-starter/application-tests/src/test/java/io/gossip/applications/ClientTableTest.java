@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs each cell of the table in docs/reference/CLIENTS.md. */
+/** Runs each cell of the table in docs/reference/RETRIES.md. */
 @Tag("slow")
 @Isolated("it starts nine applications")
 class ClientTableTest {
@@ -196,7 +196,7 @@ class ClientTableTest {
   /** Returns the cells of each row, by its client and library. */
   private static Map<String, List<String>> table() throws IOException {
     Map<String, List<String>> table = new LinkedHashMap<>();
-    for (String line : Files.readAllLines(Build.ROOT.resolve("docs/reference/CLIENTS.md"))) {
+    for (String line : Files.readAllLines(Build.ROOT.resolve("docs/reference/RETRIES.md"))) {
       if (line.matches("\\|.*\\| (yes|no) \\|")) {
         List<String> texts = Stream.of(line.split("\\|", -1)).map(String::strip).toList();
         table.put(texts.get(1) + " | " + texts.get(2), texts);

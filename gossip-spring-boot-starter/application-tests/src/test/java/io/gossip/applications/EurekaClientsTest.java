@@ -193,7 +193,8 @@ class EurekaClientsTest {
   @Test
   void commandsOfTheManualSetAMemberOutOfServiceAndBack() throws IOException {
     Commands.assumeInstalled("curl");
-    ManualPage page = ManualPage.read("docs/how-to/OUT-OF-SERVICE.md");
+    ManualPage page =
+        ManualPage.read("docs/reference/ACTUATOR.md").from("## Take an instance out of service");
     Path settings =
         Files.writeString(
             Build.newFolder("settings").resolve("ops.yml"), page.firstExample("yaml"));

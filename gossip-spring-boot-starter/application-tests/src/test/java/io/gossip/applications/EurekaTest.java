@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The steps of EUREKA.md with Eureka's own server, and with Spring Cloud's Config Server. */
+/** The steps of MIGRATING.md with Eureka's own server, and with Spring Cloud's Config Server. */
 @Tag("slow")
 @Order(1) // it takes longest, so the others run beside it
 class EurekaTest {
@@ -68,7 +68,7 @@ class EurekaTest {
         Application.compile("configserver.ConfigServer", Movers.pom(CLIENT, Movers.CONFIG_SERVER));
     eureka.awaitStarted();
     Path example = folder.resolve("example.yml");
-    Files.writeString(example, ManualPage.read("docs/how-to/EUREKA.md").firstExample("yaml"));
+    Files.writeString(example, ManualPage.read("docs/how-to/MIGRATING.md").firstExample("yaml"));
     desk =
         movers.start(
             trusting,

@@ -88,11 +88,9 @@ class ReadmeTest {
 
   @Test
   void eachClientOfTheManualCalls() throws IOException {
-    ManualPage others = ManualPage.read("docs/how-to/OTHER-CLIENTS.md");
-    List<String> cookies = ManualPage.read("docs/how-to/SESSIONS-AND-ZONES.md").examples("java");
-    List<String> members =
-        new ArrayList<>(ManualPage.read("docs/guide/CALL-SERVICES.md").examples("java"));
-    members.addAll(others.examples("java"));
+    ManualPage clients = ManualPage.read("docs/guide/CALL-SERVICES.md");
+    List<String> cookies = ManualPage.read("docs/how-to/ROUTING.md").examples("java");
+    List<String> members = new ArrayList<>(clients.examples("java"));
     members.add(cookies.get(0));
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
@@ -110,7 +108,7 @@ class ReadmeTest {
             Files.readString(Build.MODULE.resolve("src/test/resources/call-services-gateway.txt"))
                 .formatted(cookies.get(1)),
             Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")).classPath());
-    Files.writeString(gateway.classes().resolve("application.yml"), others.firstExample("yaml"));
+    Files.writeString(gateway.classes().resolve("application.yml"), clients.firstExample("yaml"));
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
             Application.compileText("calls.Shop", source, pom.classPath())
@@ -139,7 +137,7 @@ class ReadmeTest {
         """;
     String source =
         GETTING_STARTED.firstExample("java").replaceFirst("import ", imports + "import ")
-            + ManualPage.read("docs/how-to/LOAD-BALANCER-BEANS.md").firstExample("java");
+            + ManualPage.read("docs/reference/LOAD-BALANCING.md").firstExample("java");
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
             Application.compileText("shop.Application", source, ClassPath.of(POM))

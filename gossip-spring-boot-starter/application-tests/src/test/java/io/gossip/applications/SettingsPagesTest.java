@@ -17,9 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsPagesTest {
 
   private static final ManualPage SETTINGS = ManualPage.read("docs/add-ons/SETTINGS.md");
-  private static final ManualPage FLAGS = ManualPage.read("docs/add-ons/FLAGS.md");
+  private static final ManualPage FLAGS = SETTINGS.from("## Feature flags");
   private static final ManualPage REVOCATION = ManualPage.read("docs/add-ons/REVOCATION.md");
-  private static final ManualPage SECURITY = SETTINGS.from("## Beside Spring Security");
+  private static final ManualPage SECURITY =
+      ManualPage.read("docs/reference/ACTUATOR.md").from("## Protect the endpoints");
 
   private static final Pom POM =
       Pom.of(

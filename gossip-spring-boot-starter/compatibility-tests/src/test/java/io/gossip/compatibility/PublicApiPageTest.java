@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("gate")
 class PublicApiPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "reference", "PUBLIC-API.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "reference", "API.md");
 
   @Test
   void pageListsEachPublicTypeAndNoOther() throws IOException {

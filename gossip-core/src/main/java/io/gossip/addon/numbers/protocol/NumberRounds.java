@@ -19,9 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads numbers (ADR 43). In each round the members of a group report to one of them, which
- * broadcasts the list. The list also tells them when the round began, so they stay in step without
- * a common clock.
+ * Spreads numbers. In each round the members of a group report to one of them, which broadcasts the
+ * list. The list also tells them when the round began, so they stay in step without a common clock.
  */
 public final class NumberRounds implements Extension {
   private static final int ROUNDS_OF_LIFE = 5;

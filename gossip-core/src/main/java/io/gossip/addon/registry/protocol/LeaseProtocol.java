@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of processes that are no members (ADR 51). While there are none, it has no timer and
- * sends nothing.
+ * The leases of processes that are no members. While there are none, it has no timer and sends
+ * nothing.
  */
 public final class LeaseProtocol implements Extension {
   private static final long SECOND = 1_000_000_000L;

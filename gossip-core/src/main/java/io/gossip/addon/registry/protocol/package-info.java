@@ -1,4 +1,4 @@
-/** The state machines of leases (ADR 51) and of requests for a status. */
+/** The state machines of leases and of requests for a status. */
 @NullMarked
 package io.gossip.addon.registry.protocol;
 

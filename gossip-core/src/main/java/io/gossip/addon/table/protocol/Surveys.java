@@ -88,7 +88,7 @@ final class Surveys {
     }
   }
 
-  /** An answer that is longer than its question waits for the proof of the address (ADR 10). */
+  /** An answer that is longer than its question waits for the proof of the address. */
   void answer(long now, NodeId asker, TableAnswer answer) {
     Peer member = kernel.list.find(asker);
     if (member == null) {

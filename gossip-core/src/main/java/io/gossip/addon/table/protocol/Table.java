@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One copy of a table: the winning write of each key. Copies that got the same entries in any order
- * are equal (ADR 42). Not thread-safe.
+ * are equal. Not thread-safe.
  */
 public final class Table {
   /** Writers keep to a quarter of this, but the sides of a partition may each have used that. */

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol that brings messages to listeners over TCP (ADR 48). It is a state machine beside
- * that of membership, and like it has no I/O, thread or clock.
+ * The protocol that brings messages to listeners over TCP. It is a state machine beside that of
+ * membership, and like it has no I/O, thread or clock.
  *
  * <p>Inputs only gather work. {@link #flush} writes it, so that a busy node sends larger pieces
  * without a timer. Streams that others have opened have negative numbers.
