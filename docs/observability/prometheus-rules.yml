@@ -158,7 +158,7 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            The network of cluster {{ $labels.gossip_cluster }} may be cut; ask
+            The network of cluster {{ $labels.gossip_cluster }} may be partitioned; ask
             {{- range printf `topk(1, gossip_problems{gossip_cluster=%q, kind="network-cut"})` $labels.gossip_cluster
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
@@ -174,7 +174,7 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            A zone of cluster {{ $labels.gossip_cluster }} is cut off; ask
+            A zone of cluster {{ $labels.gossip_cluster }} is unreachable; ask
             {{- range printf `topk(1, gossip_zones_unreachable{gossip_cluster=%q})` $labels.gossip_cluster
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
@@ -256,7 +256,7 @@ groups:
         annotations:
           summary: '{{ $labels.member }} at {{ $labels.instance }} was declared dead although it runs'
           description: >-
-            It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it stood still or its answers were lost.
+            It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it was paused or its answers were lost.
           runbook_url: docs/observability/ALERTS.md#gossipfalsedeaths
       - alert: GossipProcessPauses
         # The offset waits for a scrape that shows whether the member was declared dead.
@@ -266,7 +266,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} stood still'
+          summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} was paused'
           description: >-
             The pause was at least gossip.swim.pause-warning (2 s). Its log (PAUSED) says how long. It runs again, and needs no restart.
           runbook_url: docs/observability/ALERTS.md#gossipprocesspauses

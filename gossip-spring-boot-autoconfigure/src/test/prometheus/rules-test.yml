@@ -214,7 +214,7 @@ tests:
           - {labels: '{alertname="GossipCallsFail", member="c"}', value: 1}
           - {labels: '{alertname="GossipFlapping", member="d"}', value: 1}
 
-  - name: a long pause gives one alert, for the member that stood still
+  - name: a long pause gives one alert, for the member that was paused
     input_series:
       - {series: 'gossip_problems{instance="a", kind="paused", member="a"}', values: '0 1 0'}
       - {series: 'gossip_problems{instance="a", kind="declared-dead", member="a"}', values: '0 1 0'}

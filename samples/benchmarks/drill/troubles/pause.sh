@@ -1,5 +1,5 @@
-CAUSE="the process of $VICTIM stood still for 20 s"
-SENTENCE="This process stood still for (19|2.) s"
+CAUSE="the process of $VICTIM was paused for 20 s"
+SENTENCE="This process was paused for (19|2.) s"
 ALERT=GossipFalseDeaths
 
 cause() {

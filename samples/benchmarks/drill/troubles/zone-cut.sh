@@ -1,6 +1,6 @@
 CAUSE="zone b (shop-2, $VICTIM, $PARTNER) is cut off"
 WITNESS=shop-1
-SENTENCE="[Zz]one b .*(cut off|unreachable)"
+SENTENCE="[Zz]one b .*unreachable"
 ALERT=GossipZoneUnreachable
 NAMED="cluster drill"
 

@@ -1,5 +1,5 @@
-CAUSE="the process of $VICTIM stood still for 5 s"
-SENTENCE="This process stood still for [4-7] s"
+CAUSE="the process of $VICTIM was paused for 5 s"
+SENTENCE="This process was paused for [4-7] s"
 ALERT=GossipProcessPauses
 
 cause() {

@@ -44,7 +44,7 @@ public record Problem(Kind kind, NodeId member, String description, String remed
      * An error has stopped this node. It starts again by itself, or did so within the last minute.
      */
     NODE_FAILED,
-    /** This process stood still within the last minute. */
+    /** This process was paused within the last minute. */
     PAUSED,
     /** Other members declared this node dead within the last minute. */
     DECLARED_DEAD,

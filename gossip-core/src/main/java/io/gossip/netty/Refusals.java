@@ -67,7 +67,7 @@ public final class Refusals {
     /** Received before, or meant for a previous process of this node or the sender. */
     REPLAYED(
         "were received before",
-        "A few are normal. If there are many, find out which process repeats them"),
+        "A few are normal. If there are many, find out which process replays them"),
     /** Not a packet of the protocol. */
     MALFORMED("are not valid gossip packets", "The cause may be a port scan"),
     /** A stream whose TLS handshake failed, or whose certificate is not that of a member. */

@@ -44,7 +44,7 @@ public record NumberSummary(List<MemberNumber> values, int members) {
     return values.isEmpty() ? Double.NaN : values.get(0).value();
   }
 
-  /** Returns at most so many values, the highest first. */
+  /** Returns at most {@code count} values, the highest first. */
   public List<MemberNumber> top(int count) {
     return values.stream().limit(count).toList();
   }

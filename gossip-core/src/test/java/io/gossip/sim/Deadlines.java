@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 final class Deadlines {
   /**
-   * ln 10^9: the chance that no member probes a given member within so many periods is 1 in 10^9.
+   * ln 10^9: the chance that no member probes a given member within this many periods is 1 in 10^9.
    */
   private static final int PERIODS_TO_BE_PROBED = 21;
 

@@ -34,8 +34,8 @@ final class LocalClock {
   }
 
   /**
-   * Changes the pace: from this time on the clock advances by so many seconds in each second of the
-   * world.
+   * Changes the pace: from this time on the clock advances by the given seconds in each second of
+   * the world.
    */
   void pace(long world, double secondsPerSecond) {
     shownThen = at(world);

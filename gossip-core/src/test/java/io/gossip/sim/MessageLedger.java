@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageLedger {
 
-  /** Two simulated clocks differ by at most one part in so many. */
+  /** Two simulated clocks differ by at most one part in this number. */
   private static final int DRIFT = 9;
 
   /** The messages that one generation of a process has published. */

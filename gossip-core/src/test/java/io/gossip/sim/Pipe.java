@@ -1,6 +1,6 @@
 package io.gossip.sim;
 
-/** The limited upload of a machine: so many bytes per second, with a queue before it. */
+/** The limited upload of a machine: a rate in bytes per second, with a queue before it. */
 final class Pipe {
   /** Returned if the queue has no room. */
   static final long FULL = -1;

@@ -50,7 +50,7 @@ public final class SimMessages implements MemberWatch.Owner {
     swim.extend(host -> new MemberWatch(host, this));
   }
 
-  /** Publishes a message of so many bytes, at least 4, unless the process leaves or is silent. */
+  /** Publishes a message of {@code bytes}, at least 4, unless the process leaves or is silent. */
   public void publish(int bytes) {
     node.call(
         "publish",

@@ -135,8 +135,8 @@ public final class Simulation {
   }
 
   /**
-   * Checks one process in so many fully, and the others lightly, for worlds of thousands. By
-   * default every process is checked fully.
+   * Checks every n-th process fully, and the others lightly, for worlds of thousands. By default
+   * every process is checked fully.
    */
   public Simulation watchFullyOneIn(int share) {
     world.watchFullyOneIn(share);

@@ -52,7 +52,7 @@ final class SwarmSearch {
     }
   }
 
-  /** Plays seeds until there were so many or the time is over, and returns those that failed. */
+  /** Plays {@code count} seeds, or until the time is over, and returns those that failed. */
   List<Long> play(long first, long count, Duration time) {
     long begun = System.nanoTime();
     AtomicLong taken = new AtomicLong();

@@ -36,7 +36,9 @@ public final class TwoEnvironments {
   private final int size;
   private int newIds;
 
-  /** Starts so many members in each environment, and waits until they have found each other. */
+  /**
+   * Starts {@code size} members in each environment, and waits until they have found each other.
+   */
   public TwoEnvironments(Simulation sim, Seeding seeding, int size) {
     this.sim = sim;
     this.seeding = seeding;

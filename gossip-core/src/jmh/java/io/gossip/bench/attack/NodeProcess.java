@@ -219,7 +219,7 @@ final class NodeProcess {
     return "done";
   }
 
-  /** Changes the state of all members for so many seconds, so that there is something to record. */
+  /** Changes the state of all members for {@code seconds}, so that there is something to record. */
   private String chatter(int seconds) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     for (int i = 0; System.nanoTime() - end < 0; i++) {

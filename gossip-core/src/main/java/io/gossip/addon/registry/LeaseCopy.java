@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The leases for the threads of the application. Only the I/O thread changes them. */
 public final class LeaseCopy {
-  /** For so many seconds a new run can get the leases, before those of the last one are dropped. */
+  /** The seconds that a new run has to get the leases, before those of the last one are dropped. */
   private static final int MOST_SWEEPS = 60;
 
   private record Subscriber(Runnable listener, CallQueue calls) {}
@@ -69,7 +69,7 @@ public final class LeaseCopy {
     sweeps = 0;
   }
 
-  /** Counts a second of a run that has had all leases for so long. */
+  /** Counts a second of a run that has had all leases for {@code heldSeconds}. */
   void sweep(int heldSeconds) {
     if (!ofLastRun.isEmpty() && Math.max(heldSeconds, ++sweeps) >= MOST_SWEEPS) {
       ofLastRun.forEach(key -> put(key, null));

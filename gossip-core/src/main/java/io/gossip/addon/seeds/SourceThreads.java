@@ -15,7 +15,7 @@ final class SourceThreads {
 
   static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** It takes days of calls that never end to reach so many. */
+  /** It takes days of calls that never end to reach this limit. */
   static final int MAX_CALLS = 16;
 
   /** A thread, behind whose call only the latest request waits. */

@@ -65,7 +65,7 @@ public final class WriterClocks {
     if (!revocation.until().isAfter(now) && isDue(entry.writer())) {
       log.warn(
           "The revocation of {} has no effect here: it ends at {}, but here it is {}. Unless this"
-              + " node was down or cut off, the clock of {} is behind this node's: synchronize the"
+              + " node was down or unreachable, the clock of {} is behind this node's: synchronize the"
               + " clocks, and revoke again",
           revocation.subject(),
           revocation.until(),

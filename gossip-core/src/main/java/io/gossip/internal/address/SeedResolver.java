@@ -171,7 +171,7 @@ public final class SeedResolver {
                 + " threads and the memory of this process",
             e);
       } else {
-        log.debug("Too many look-ups are waiting; this one finds no address", e);
+        log.debug("Too many lookups are waiting; this one finds no address", e);
       }
       answer.accept(List.of());
     }
@@ -182,7 +182,7 @@ public final class SeedResolver {
       return lookUp.get();
     } catch (Throwable e) {
       stats.add(ShellStats.Counter.LOOKUPS_FAILED);
-      log.warn("The look-up of a name threw an exception; it is tried again", e);
+      log.warn("The lookup of a name threw an exception; it is tried again", e);
       return List.of();
     } finally {
       ended.run();

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfirmationPolicy {
 
   /**
-   * A crash is believed if accusers on this many machines found it: so many do not lie together.
+   * A crash is believed if accusers on this many machines found it, because they hardly lie
+   * together.
    */
   static final int CRASH_OBSERVERS_NEEDED = 3;
 

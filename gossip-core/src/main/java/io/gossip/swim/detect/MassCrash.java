@@ -14,7 +14,7 @@ final class MassCrash {
   private static final int CLOSED_LINKS = 3;
   private static final int TOGETHER_INTERVALS = 3;
 
-  /** It is over when this node has found no crash for so long. */
+  /** It is over when this node has found no crash for this many probe intervals. */
   private static final int QUIET_INTERVALS = 5;
 
   private final long interval;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberRecords {
 
   /**
-   * Two processes that have run for so long without knowing each other were cut off from each
+   * Two processes that have run for this time without knowing each other were cut off from each
    * other.
    */
   private static final long APART_MILLIS = 60_000;

@@ -83,7 +83,7 @@ public final class Diagnosis {
     deathClaims.add(now, by);
   }
 
-  /** Notes that this process stood still until now. */
+  /** Notes that this process was paused until now. */
   public void paused(long now, long nanos) {
     if (nanos >= pauseWarning) {
       longestPause = now - pausedAt < SHOWN_NANOS ? Math.max(longestPause, nanos) : nanos;
@@ -235,7 +235,7 @@ public final class Diagnosis {
         Kind.ISOLATED,
         "This node hears no other member",
         (kernel.list.activeCount() == 2
-                ? "The only other member may stand still: look for PAUSED in its log. "
+                ? "The only other member may be paused: look for PAUSED in its log. "
                 : "")
             + "If the others run, restore the network of this host: they must reach "
             + ownAddress()
@@ -258,7 +258,7 @@ public final class Diagnosis {
   private Problem pause() {
     return own(
         Kind.PAUSED,
-        "This process stood still for " + (longestPause + SECOND - 1) / SECOND + " s",
+        "This process was paused for " + (longestPause + SECOND - 1) / SECOND + " s",
         "It runs again, and needs no restart");
   }
 
@@ -281,7 +281,7 @@ public final class Diagnosis {
     return own(
         Kind.DECLARED_DEAD,
         "Other members had declared this node dead and did not call it, because "
-            + (wasPaused ? "it stood still" : "its answers did not reach them"),
+            + (wasPaused ? "it was paused" : "its answers did not reach them"),
         "It has returned by itself"
             + (wasPaused
                 ? ". To allow longer pauses, raise gossip.swim.unresponsive-floor at all members"

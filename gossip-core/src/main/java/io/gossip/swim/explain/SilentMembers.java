@@ -88,9 +88,9 @@ final class SilentMembers {
             + Names.of(cut.keySet())
             + "): "
             + switch (zones.size()) {
-              case 0 -> "the network may be cut";
-              case 1 -> "zone " + Names.first(zones) + " is cut off";
-              default -> "zones " + Names.first(zones) + " are cut off";
+              case 0 -> "the network may be partitioned";
+              case 1 -> "zone " + Names.first(zones) + " is unreachable";
+              default -> "zones " + Names.first(zones) + " are unreachable";
             },
         "Restore the network to their hosts, and they return by themselves. If the hosts are gone"
             + " for good, this ends after gossip.swim.dead-retention");

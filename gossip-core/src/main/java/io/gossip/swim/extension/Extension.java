@@ -49,7 +49,7 @@ public interface Extension {
   /** Is called after the application has changed the state of this member. */
   default void stateChanged(long now) {}
 
-  /** Handles a time in which this process or its machine stood still. */
+  /** Handles a time in which this process or its machine was paused. */
   default void paused(long now, long nanos) {}
 
   /** Is called at the end of every input. */

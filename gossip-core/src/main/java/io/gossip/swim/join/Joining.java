@@ -49,7 +49,7 @@ public final class Joining implements Streams.Owner {
    */
   private static final long SLOW_NANOS = 1_000_000_000L;
 
-  /** For so long, each page gives an attempt more time, so that a view crosses a slow link. */
+  /** For this time, each page gives an attempt more time, so that a view crosses a slow link. */
   private static final long PAGING_NANOS = 60_000_000_000L;
 
   private static final class Attempt {

@@ -26,7 +26,10 @@ public final class SeedList {
   /** The average number of members of a cluster that ask a missing seed in each longest pause. */
   private static final int ASKERS = 4;
 
-  /** Up to so many members all take part in the {@link SeedSearch}, so that it needs no luck. */
+  /**
+   * In a cluster up to this size all members take part in the {@link SeedSearch}, so that it needs
+   * no luck.
+   */
   private static final int SMALL_CLUSTER = 10;
 
   /**

@@ -98,7 +98,7 @@ public final class Outbox {
     transmit(to.address(), packet);
   }
 
-  /** Returns how many of the first messages fit into so many bytes; at least one. */
+  /** Returns how many of the first messages fit into {@code bytes}; at least one. */
   public static int countFitting(List<? extends Message> messages, int bytes) {
     int left = bytes;
     for (int i = 0; i < messages.size(); i++) {

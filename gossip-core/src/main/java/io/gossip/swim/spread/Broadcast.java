@@ -37,7 +37,7 @@ public final class Broadcast {
   private static final int TRIES_WITH_RANGE = 2;
   private static final int TRIES = 5;
 
-  /** How often a range is given to other members. If so many fail, gossip and repair have to do. */
+  /** How often a range is given to other members. If all fail, gossip and repair have to do. */
   private static final int REASSIGNMENTS = 3;
 
   /**

@@ -29,7 +29,7 @@ final class CatchUp {
 
   private static final long ANSWER_NANOS = 1_000_000_000L;
 
-  /** A filter that has found so many differences was worth its bytes. */
+  /** A filter that has found this many differences was worth its bytes. */
   private static final int MANY = 32;
 
   /** The bytes of filters that find little. They keep a long storm in a large cluster cheap. */

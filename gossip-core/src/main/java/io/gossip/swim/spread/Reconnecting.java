@@ -29,7 +29,9 @@ public final class Reconnecting {
   /** The time in which a new process can join by itself. */
   private static final long JOINING_NANOS = 1_000_000_000L;
 
-  /** For so many rounds, members that have just come are not expected to know the departed ones. */
+  /**
+   * For this many rounds, members that have just come are not expected to know the departed ones.
+   */
   private static final int ROUNDS_AS_NEWCOMER = 15;
 
   private final long interval;

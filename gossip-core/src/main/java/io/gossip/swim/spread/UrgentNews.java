@@ -31,7 +31,7 @@ final class UrgentNews {
   /** An accusation of a crash that is not proven within this time goes to all members. */
   private static final long PROOF_NANOS = 20_000_000L;
 
-  /** If so many broadcasts beyond the limit have come, further ones end here. */
+  /** If this many broadcasts beyond the limit have come, further ones end here. */
   private static final int FLOOD = 8;
 
   private final Kernel kernel;

@@ -199,7 +199,7 @@ public record CompactTrailEntry(
       case AFTER_ISOLATION -> timer() + ", the minimum, again after no other member was heard";
       case REPORTED_WITH_DEATH -> "as reported together with the death";
       case ZONE_CUT_OFF ->
-          "its zone is cut off: for "
+          "its zone is unreachable: for "
               + time()
               + " no member of it is declared dead for being silent";
       case INPUT_WAITING -> "put off " + time() + ": unread input may refute it";

@@ -29,7 +29,10 @@ final class Percentiles {
     return Arrays.stream(seconds, 0, count).average().orElse(Double.NaN);
   }
 
-  /** Returns the smallest value that so many percent do not exceed; NaN if there are no values. */
+  /**
+   * Returns the smallest value that {@code percent} of the values do not exceed; NaN if there are
+   * no values.
+   */
   double at(double percent) {
     if (count == 0) {
       return Double.NaN;

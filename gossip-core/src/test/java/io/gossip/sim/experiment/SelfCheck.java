@@ -128,7 +128,7 @@ public final class SelfCheck {
     private @Nullable Duration at;
   }
 
-  /** Returns the period after its death in which each of so many members was first probed. */
+  /** Returns the period after its death in which each of the {@code victims} was first probed. */
   static Percentiles periods(int nodes, int victims, long seed) {
     FirstSuspicion first = new FirstSuspicion();
     Simulation sim =

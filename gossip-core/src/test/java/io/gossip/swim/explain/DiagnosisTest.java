@@ -293,11 +293,11 @@ class DiagnosisTest {
           SimNode paused = cluster.sim.node(4);
           cluster.sim.pause(paused, Duration.ofSeconds(25));
           cluster.run(26);
-          assertThat(text(paused)).contains("stood still for 25 s");
+          assertThat(text(paused)).contains("was paused for 25 s");
           cluster.run(9);
           assertThat(cluster.everAt(paused))
               .containsOnly("PAUSED " + paused.id(), "DECLARED_DEAD " + paused.id());
-          assertThat(text(paused)).contains("because it stood still", "unresponsive-floor");
+          assertThat(text(paused)).contains("because it was paused", "unresponsive-floor");
           cluster.neverHadAny(others(cluster.sim, paused));
           cluster.healsWithin(60);
         });
@@ -388,7 +388,7 @@ class DiagnosisTest {
     Watched cluster = new Watched(ZonedClusters.zones(1, ZonedClusters.each(4, "a", "b", "c")));
     ZonedClusters.cut(cluster.sim, "a");
     cluster.run(20);
-    assertThat(text(cluster.sim.node(0))).contains("zones b, c are cut off");
+    assertThat(text(cluster.sim.node(0))).contains("zones b, c are unreachable");
   }
 
   @Test
@@ -402,7 +402,7 @@ class DiagnosisTest {
           SimNode outside = cluster.sim.node(0);
           ZonedClusters.cut(cluster.sim, "e");
           cluster.run(20);
-          assertThat(text(outside)).contains("zone e is cut off");
+          assertThat(text(outside)).contains("zone e is unreachable");
           cluster.run(400);
           cluster.hasOnly(outside, Kind.NETWORK_CUT, outside);
           cluster.healsWithin(40);

@@ -332,7 +332,7 @@ class TrailTest {
             assertThat(watcher.trail(node))
                 .extracting(step -> step.detail())
                 .containsOnlyOnce(
-                    "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
+                    "its zone is unreachable: for 5 min 0 s no member of it is declared dead for"
                         + " being silent"));
     sim.heal();
     sim.runUntil(

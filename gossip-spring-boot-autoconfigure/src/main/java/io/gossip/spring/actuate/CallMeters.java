@@ -24,7 +24,7 @@ public record CallMeters(
   public void bindTo(MeterRegistry registry) {
     if (scores != null) {
       Gauge.builder("gossip.loadbalancer.damped", scores, all -> all.damped().size())
-          .description("Members that are called last, because they failed and returned too often")
+          .description("Members that callers avoid, because they failed and returned too often")
           .register(registry);
     }
     if (balancing == null) {
@@ -35,7 +35,7 @@ public record CallMeters(
         .description("Further attempts after a connection was refused or broke")
         .register(registry);
     FunctionCounter.builder("gossip.loadbalancer.calls.lost", balancing.lost(), LostCalls::ended)
-        .description("Calls that were ended because their instance had vanished")
+        .description("Calls that were aborted because their instance had vanished")
         .register(registry);
     if (hasFeedback) {
       Gauge.builder("gossip.loadbalancer.quarantined", balancing.table(), CallTable::avoided)

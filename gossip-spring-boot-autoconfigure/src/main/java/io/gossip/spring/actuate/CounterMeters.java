@@ -24,7 +24,7 @@ final class CounterMeters {
   private static final String DEATHS = "Members declared dead by this node, by kind of evidence";
   private static final String HELD = "Declarations of death that were put off, by reason";
   private static final String BROADCASTS =
-      "Broadcasts begun, their packets repeated for lack of an answer, and those that a limit"
+      "Broadcasts begun, their packets sent again for lack of an answer, and those that a limit"
           + " stopped";
   private static final String JOINS = "Attempts of this node to join, by outcome";
   private static final String JOINERS = "Nodes that asked this one to join the cluster, by outcome";
@@ -58,7 +58,7 @@ final class CounterMeters {
           row(Counter.VERDICTS_HELD, "gossip.verdicts.held", HELD, "reason", "deaf"),
           row(Counter.VERDICTS_HELD_BY_ZONE, "gossip.verdicts.held", HELD, "reason", "zone"),
           row(Counter.LAST_LOOKS_SAVED, "gossip.verdicts.held", HELD, "reason", "last-look"),
-          row(Counter.ZONES_HELD, "gossip.zones.held", "Zones and regions found to be cut off"),
+          row(Counter.ZONES_HELD, "gossip.zones.held", "Zones and regions found to be unreachable"),
           row(
               Counter.PATHS_NARROW,
               "gossip.paths.narrowed",

@@ -49,7 +49,7 @@ final class ReportMeters {
               SwimReport::toWatch),
           row(
               "gossip.zones.unreachable",
-              "Zones and regions that are cut off from this node",
+              "Zones and regions that this node cannot reach",
               swim -> swim.unreachableZones().size()),
           row(
               "gossip.paths.narrow",

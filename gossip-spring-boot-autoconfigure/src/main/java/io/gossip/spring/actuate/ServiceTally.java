@@ -28,7 +28,7 @@ final class ServiceTally {
   /** The reasons that do not keep the other applications from calling an instance. */
   private static final Set<String> OF_THIS_CALLER = Set.of("SELF", "UNLISTED");
 
-  /** A service is degraded if at least so many calls, and one in so many, have failed. */
+  /** A service is degraded if at least this many calls, and the share below, have failed. */
   private static final int LEAST_FAILURES = 5;
 
   private static final int CALLS_PER_FAILURE = 20;

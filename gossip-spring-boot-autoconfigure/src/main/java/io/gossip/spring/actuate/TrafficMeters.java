@@ -125,7 +125,7 @@ final class TrafficMeters {
       default ->
           add(
               "gossip.transport.events",
-              "Events of datagrams, connections and name look-ups, by kind",
+              "Events of datagrams, connections and name lookups, by kind",
               Tags.of("event", tag(event)),
               count,
               event == ShellStats.Counter.STREAMS_OPENED);

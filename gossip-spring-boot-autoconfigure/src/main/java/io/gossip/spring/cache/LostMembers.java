@@ -171,7 +171,8 @@ final class LostMembers implements MembershipListener {
       clears.clearAll(
           CacheCounts.Clear.FAILURE, "This node hears no other member, and so no evictions");
     } else if (!missing.isEmpty()) {
-      clears.clearOf(missing.values(), "Members are still missing, and may evict behind a cut");
+      clears.clearOf(
+          missing.values(), "Members are still missing, and may evict in a network partition");
     } else {
       dueAt = null;
       return;

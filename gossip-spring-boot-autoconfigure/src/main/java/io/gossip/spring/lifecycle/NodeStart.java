@@ -175,7 +175,7 @@ public final class NodeStart implements DisposableBean {
     if (node.phase() == Phase.JOINING) {
       log.warn(
           "A service is looked up while the application starts, but this node has not joined the"
-              + " cluster within {} ms. The look-up goes on without its instances.{} To wait longer"
+              + " cluster within {} ms. The lookup goes on without its instances.{} To wait longer"
               + " for members that already run, raise gossip.join.startup-timeout",
           timeout.toMillis(),
           JoinWait.reasons(node));

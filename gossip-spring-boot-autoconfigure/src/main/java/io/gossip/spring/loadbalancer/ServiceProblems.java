@@ -35,7 +35,7 @@ final class ServiceProblems {
                   + " s, and "
                   + hanging
                   + " calls wait",
-              "Take a thread dump of an instance, and look for what all of them wait for, such as a database. Give the client a read time-out"));
+              "Take a thread dump of an instance, and look for what all of them wait for, such as a database. Give the client a read timeout"));
     }
     if (outage != null && !choice.hasInstances()) {
       return List.of(

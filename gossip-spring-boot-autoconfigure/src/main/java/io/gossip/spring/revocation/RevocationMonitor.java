@@ -51,7 +51,7 @@ public final class RevocationMonitor extends BackgroundLifecycle
   private final Debouncer saving =
       new Debouncer("gossip-revocation-file", Duration.ZERO, Duration.ZERO, this::save);
   private final Failures checkFailures =
-      new Failures("The check of the revocation list", "It is repeated");
+      new Failures("The check of the revocation list", "It is tried again");
   private final List<Subscription> subscriptions = new ArrayList<>();
   private volatile CompletableFuture<Void> fetched = new CompletableFuture<>();
 

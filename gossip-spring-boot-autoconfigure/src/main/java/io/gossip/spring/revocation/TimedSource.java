@@ -32,7 +32,7 @@ final class TimedSource implements RevocationSource {
   public List<Revocation> revocations() throws Exception {
     if (!calls.tryAcquire()) {
       throw new TimeoutException(
-          MAX_CALLS + " earlier calls still hang: give its client a time-out");
+          MAX_CALLS + " earlier calls still hang: give its client a timeout");
     }
     FutureTask<List<Revocation>> call;
     try {

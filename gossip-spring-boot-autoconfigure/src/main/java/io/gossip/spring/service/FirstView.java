@@ -134,7 +134,7 @@ public final class FirstView implements MembershipListener {
     if (!hasWaited && isOver(aloneSince, foundWithin)) {
       hasWaited = true;
       log.info(
-          "This node has found no other member within {} (gossip.lists.first-wait), and answers from what it knows. If it is cut off from running members, its lists lack their instances",
+          "This node has found no other member within {} (gossip.lists.first-wait), and answers from what it knows. If a network partition separates it from running members, its lists lack their instances",
           inWords());
     }
     return hasWaited

@@ -23,7 +23,7 @@ import org.awaitility.core.ThrowingRunnable;
 /** A program that runs as a process of its own. A wait that fails shows what it has printed. */
 final class ApplicationProcess implements AutoCloseable {
 
-  /** Only a test that fails waits so long, or one on a machine that is very busy. */
+  /** Only a test that fails waits this long, or one on a machine that is very busy. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Characters of the log in a failure's message. A larger one can fill the heap of the tests. */

@@ -19,7 +19,7 @@ final class Reporters {
   /** What a reporter costs each member in a round, with its part of headers and answers. */
   private static final int BYTES_EACH = 30;
 
-  /** Numbers take one part in so many of the bandwidth. */
+  /** Numbers take the bandwidth divided by this. */
   private static final int SHARE = 20;
 
   private final Kernel kernel;

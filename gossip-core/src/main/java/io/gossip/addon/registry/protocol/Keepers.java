@@ -44,7 +44,7 @@ public final class Keepers {
     return member.member.state().containsKey(KEY);
   }
 
-  /** Reads the view. A lost keeper is remembered for so many seconds. */
+  /** Reads the view. A lost keeper is remembered for {@code memory} seconds. */
   void look(long now, long second, int memory) {
     List<Peer> alive =
         kernel.list.all().stream()

@@ -28,7 +28,7 @@ public final class LeaseTable {
   private static final int MOST_ENDED_BYTES = 8 << 20;
 
   /**
-   * After so long a table counts as whole, because the only member that could say so may be gone.
+   * After this time a table counts as whole, because the only member that could say so may be gone.
    */
   private static final int WHOLE_SECONDS = 60;
 
@@ -55,7 +55,7 @@ public final class LeaseTable {
     return row != null && entry.winsAgainst(row.noteEntry);
   }
 
-  /** Returns whether the table would stay within so many times its limits, or not grow. */
+  /** Returns whether the table would stay within {@code times} its limits, or not grow. */
   boolean hasRoomFor(LeaseEntry entry, int times) {
     LeaseRow row = listed.get(entry.key());
     int added = LeaseRow.bytesOf(entry) - (row == null ? 0 : LeaseRow.bytesOf(row.entry));
@@ -86,7 +86,7 @@ public final class LeaseTable {
     put(new LeaseRow(entry, note), entry.isInForce() || isInGrace);
   }
 
-  /** Notes that this node has all leases of a cluster that has had some for so long. */
+  /** Notes that this node has all leases of a cluster that has had some for {@code seconds}. */
   void isWholeSince(int seconds) {
     heldSeconds = listed.isEmpty() ? 0 : Math.max(heldSeconds, Math.min(seconds, ENDED_SECONDS));
   }

@@ -21,7 +21,7 @@ final class LeaseTimes {
   private static final int MARGIN_SECONDS = 2;
 
   /**
-   * For so long, a process that is found alive needs no renewal. Then another one may have its
+   * For this time, a process that is found alive needs no renewal. Then another one may have its
    * address.
    */
   private static final int DOUBT_SECONDS = 900;

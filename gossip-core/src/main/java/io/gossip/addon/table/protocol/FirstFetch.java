@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class FirstFetch {
   private static final int MOST_ANSWERS = 8;
 
-  /** A node that has been a member for so long has got the table by repair. */
+  /** A node that has been a member for this time has got the table by repair. */
   private static final long NEW_NANOS = 5_000_000_000L;
 
   private final Kernel kernel;

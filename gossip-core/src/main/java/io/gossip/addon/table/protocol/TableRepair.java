@@ -24,7 +24,7 @@ final class TableRepair {
   private static final int MOST_WALKS = 3;
   private static final int MOST_PAGES = 2 * Table.MOST_VALUES;
 
-  /** After so long without a new entry, a further member may be asked. */
+  /** After this time without a new entry, a further member may be asked. */
   private static final long STALLED_NANOS = 1_000_000_000L;
 
   // The subjects in the queue

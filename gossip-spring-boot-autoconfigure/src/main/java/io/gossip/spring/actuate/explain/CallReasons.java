@@ -284,7 +284,7 @@ public final class CallReasons {
     boolean isCutOff =
         unreachableZones.stream().anyMatch(cut -> zone.equals(cut) || zone.startsWith(cut + "/"));
     return isCutOff
-        ? "its zone " + StatusCause.plain(zone) + " is cut off"
+        ? "its zone " + StatusCause.plain(zone) + " is unreachable"
         : "it is suspected" + evidence(report);
   }
 

@@ -29,7 +29,7 @@ public final class ClusterInstances implements MembershipListener {
    */
   private static final String GIVES_LIST = "gossip.gives-eureka-list";
 
-  static final String CUT_OFF = "This node is cut off from the cluster. Ask another member";
+  static final String CUT_OFF = "This node is isolated from the cluster. Ask another member";
 
   /** Running clients register again within two of their heartbeats. */
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(1);

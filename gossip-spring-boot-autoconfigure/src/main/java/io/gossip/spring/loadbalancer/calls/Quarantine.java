@@ -178,7 +178,7 @@ final class Quarantine {
         Math.min(LONGEST_PAUSE_NANOS, tookNanos + tookNanos / 2 + InstanceCalls.BRIEF_NANOS);
   }
 
-  /** Sets an error off against this many answers, and returns whether the trials had so many. */
+  /** Sets an error off against {@code count} answers, and returns whether the trials had enough. */
   boolean offsetError(int count) {
     boolean hasEnough = answers > 0 && answers >= count;
     answers -= hasEnough ? count : 0;

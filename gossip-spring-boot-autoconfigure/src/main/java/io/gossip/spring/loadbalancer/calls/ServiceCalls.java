@@ -30,7 +30,7 @@ public final class ServiceCalls {
   /** How long after its last call a service is in use. */
   private static final long IN_USE_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** A service hangs after so long without an answer. Its first long polls end sooner. */
+  /** A service hangs after this time without an answer. Its first long polls end sooner. */
   public static final Duration HANG = Duration.ofSeconds(45);
 
   private static final long HANG_NANOS = HANG.toNanos();

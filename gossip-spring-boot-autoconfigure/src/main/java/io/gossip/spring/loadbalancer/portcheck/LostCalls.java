@@ -223,7 +223,7 @@ public final class LostCalls {
           new InstanceLostException(
               "The call to instance "
                   + wait.instance
-                  + " was ended: "
+                  + " was aborted: "
                   + doubt.text
                   + ", and its host has been silent for "
                   + silence.toSeconds()

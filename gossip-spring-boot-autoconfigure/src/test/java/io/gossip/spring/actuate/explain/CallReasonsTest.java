@@ -54,7 +54,7 @@ class CallReasonsTest {
     assertThat(reasons(Avoidance.QUARANTINED).because(report, List.of("e")))
         .isEqualTo("it is suspected: no answer on UDP or TCP, as found by c");
     assertThat(reasons(Avoidance.SUSPECTED).because(report, List.of("eu")))
-        .isEqualTo("its zone eu/b is cut off");
+        .isEqualTo("its zone eu/b is unreachable");
   }
 
   @Test

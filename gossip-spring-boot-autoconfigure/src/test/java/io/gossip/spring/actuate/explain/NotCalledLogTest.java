@@ -79,7 +79,7 @@ class NotCalledLogTest {
     pass(
         5,
         IntStream.range(0, 1_000)
-            .mapToObj(i -> instance("m" + i, Avoidance.SUSPECTED, "its zone is cut off"))
+            .mapToObj(i -> instance("m" + i, Avoidance.SUSPECTED, "its zone is unreachable"))
             .toArray(NotCalled[]::new));
     assertThat(texts()).hasSize(NotCalledLog.MAX_LINES + 1).last().asString().contains("990 more");
   }

@@ -10,8 +10,8 @@ import io.gossip.swim.view.Peer;
 final class Absences {
 
   /**
-   * A member may be suspected and then dead for so long each, and is still back before the logs of
-   * departed members are forgotten.
+   * A member may be suspected and then dead for this time each, and is still back before the logs
+   * of departed members are forgotten.
    */
   private static final long LONG_RETURN_NANOS = 240_000_000_000L;
 

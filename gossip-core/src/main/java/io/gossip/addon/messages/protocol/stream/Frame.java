@@ -25,7 +25,7 @@ public sealed interface Frame {
    * @param dropped the sender cannot supply the messages up to this number
    * @param last it can supply the further ones up to this number
    * @param ageNanos the age of the last one
-   * @param proof shows that a publisher that signs has published at least so many
+   * @param proof shows that a publisher that signs has published at least {@code last} messages
    */
   record Offer(
       long publisher,

@@ -46,7 +46,7 @@ final class MessageLogs {
     droppableBytes += entry.batch().memory();
   }
 
-  /** Drops released entries that are too old, or beyond so many bytes. */
+  /** Drops released entries that are too old, or beyond {@code mostBytes}. */
   void trim(long now, long mostBytes) {
     while (!droppable.isEmpty()
         && (droppableBytes > mostBytes || now - droppable.getFirst().publishedAt() >= LIFE_NANOS)) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingStream {
 
   /**
-   * Clocks run at slightly different speeds. In doubt by one part in so many, a message is
+   * Clocks run at slightly different speeds. In doubt by one part in this number, a message is
    * delivered.
    */
   static final int CLOCK_TOLERANCE = 1_000;

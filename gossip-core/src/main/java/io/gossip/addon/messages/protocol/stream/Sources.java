@@ -17,7 +17,7 @@ final class Sources {
 
   private static final int MOST_OFFERS = 64;
 
-  /** A source that brings nothing for so long, while another has more, is replaced. */
+  /** A source that brings nothing for this many ticks, while another has more, is replaced. */
   private static final int SILENT_TICKS = 3;
 
   private static final int MOST_SILENT_TICKS = 24;
