@@ -51,11 +51,7 @@ class TlsStreamsTest {
     GossipNode c = start("c", Tls.with(MEMBER), encryption);
     awaitAll(a, b, c);
     for (GossipNode node : List.of(a, b, c)) {
-      await()
-          .untilAsserted(() ->
-              assertThat(node.report().toCompletableFuture().get().swim().watched())
-                  .as("watch links with TLS")
-                  .isEqualTo(2));
+      awaitWatchLinks(node, 2);
       assertThat(node.protection().refusals().recent()).isEmpty();
       assertThat(node.shellStats().count(ShellStats.Counter.ENGINE_FAULTS)).isZero();
     }
@@ -72,11 +68,14 @@ class TlsStreamsTest {
       b.close();
       b = start("b", step, null);
       awaitAll(a, b);
+      awaitWatchLinks(b, 1); // a stop during the handshake looks like a node without TLS
       a.close();
       a = start("a", step, null);
       awaitAll(a, b);
     }
-    assertThat(refused(a) + refused(b)).isZero();
+    assertThat(refused(a) + refused(b))
+        .as("%s %s", a.protection().refusals().recent(), b.protection().refusals().recent())
+        .isZero();
   }
 
   @Test
@@ -99,6 +98,14 @@ class TlsStreamsTest {
     for (GossipNode node : all) {
       await().untilAsserted(() -> assertThat(names(node)).hasSize(all.length));
     }
+  }
+
+  private static void awaitWatchLinks(GossipNode node, int count) {
+    await()
+        .untilAsserted(() ->
+            assertThat(node.report().toCompletableFuture().get().swim().watched())
+                .as("watch links")
+                .isEqualTo(count));
   }
 
   private static long refused(GossipNode node) {
