@@ -13,6 +13,7 @@ management:
   endpoints.web.exposure.include: health, gossip, gossipevents, gossiptargets, prometheus
   endpoint:
     gossip.access: unrestricted # only the drill's own namespaces reach it
+    gossiptargets.show-values: always # Prometheus names each instance by its metadata "host"
     health:
       show-details: always
       group.serving.include: database
