@@ -531,7 +531,7 @@ public final class GossipNode implements AutoCloseable {
    * Leaves the cluster: the others see {@code LEFT}. The node still answers until it is stopped.
    *
    * @return completes when all members that can be reached have confirmed, or after the leave
-   *     time-out; at once when alone or not running
+   *     timeout; at once when alone or not running
    */
   public CompletionStage<SpreadResult> leave() {
     return broadcast(Shell::leave);
@@ -541,7 +541,7 @@ public final class GossipNode implements AutoCloseable {
    * Sends this node's state to the others, and reports how many have confirmed it. The state also
    * spreads without this call, which is for callers that need the result.
    *
-   * @return completes when all that can be reached have it, or after the leave time-out; at once
+   * @return completes when all that can be reached have it, or after the leave timeout; at once
    *     when alone or not running
    */
   public CompletionStage<SpreadResult> spread() {
@@ -579,7 +579,7 @@ public final class GossipNode implements AutoCloseable {
     }
   }
 
-  /** Leaves the cluster, waiting at most the leave time-out, and stops the node for good. */
+  /** Leaves the cluster, waiting at most the leave timeout, and stops the node for good. */
   @Override
   public void close() {
     closed = true;

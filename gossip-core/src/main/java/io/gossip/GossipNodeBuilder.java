@@ -188,7 +188,7 @@ public final class GossipNodeBuilder {
     return this;
   }
 
-  /** Sets the values of the protocol, such as its time-outs. Default: {@link SwimConfig#lan()}. */
+  /** Sets the values of the protocol, such as its timeouts. Default: {@link SwimConfig#lan()}. */
   public GossipNodeBuilder swim(SwimConfig config) {
     this.swim = config;
     return this;

@@ -7,6 +7,6 @@ import java.time.Duration;
  *
  * @param members active members that the announcement was for
  * @param informed how many of them confirmed it
- * @param took time from the call to the last confirmation, or to the time-out
+ * @param took time from the call to the last confirmation, or to the timeout
  */
 public record SpreadResult(int members, int informed, Duration took) {}

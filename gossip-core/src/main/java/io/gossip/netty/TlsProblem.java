@@ -22,7 +22,7 @@ final class TlsProblem {
    * Returns the explanation.
    *
    * @return {@code null} for a failure that says nothing about certificates or TLS, such as a
-   *     time-out
+   *     timeout
    */
   static @Nullable String of(Throwable failure) {
     if (failure instanceof NotSslRecordException) {

@@ -7,7 +7,7 @@ import java.util.Collection;
 public interface RevocationSource {
 
   /**
-   * Returns the whole list. It may block, but should have a time-out.
+   * Returns the whole list. It may block, but should have a timeout.
    *
    * @throws Exception if the issuer cannot be asked. Never return an empty list instead: that lifts
    *     all revocations

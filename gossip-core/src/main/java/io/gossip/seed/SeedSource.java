@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <p>The node asks at its start, every few seconds while it is alone, and now and then afterwards.
  * The calls come one at a time, on a thread that serves only this source. They may block, and are
- * never interrupted, so they should have a time-out. One that takes more than 15 seconds is
+ * never interrupted, so they should have a timeout. One that takes more than 15 seconds is
  * reported, and the next may then begin beside it. What they throw is logged, and the node goes on.
  */
 @FunctionalInterface

@@ -24,7 +24,7 @@ public interface Output {
 
   /**
    * Opens a stream. The answer is {@code Swim.connected} or {@code Swim.closed}. After its own
-   * time-out the state machine gives up and calls {@link #close}.
+   * timeout the state machine gives up and calls {@link #close}.
    */
   void connect(long stream, InetSocketAddress to);
 

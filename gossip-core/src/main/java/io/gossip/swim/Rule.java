@@ -71,7 +71,7 @@ public enum Rule {
   STORM_BRAKE,
 
   /**
-   * The time-out for an answer follows the earlier round trips instead of a fixed time (ours, after
+   * The timeout for an answer follows the earlier round trips instead of a fixed time (ours, after
    * RFC 6298).
    */
   ADAPTIVE_TIMEOUT,

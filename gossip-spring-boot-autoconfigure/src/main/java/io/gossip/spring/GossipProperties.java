@@ -363,7 +363,7 @@ public record GossipProperties(
    *     Longer for instances that usually answer slowly. 0 turns this off.
    * @param phiThreshold Value of phi at which waiting calls put an instance into quarantine, 1 to
    *     100. Phi is a logarithm to base 10: at 8, the chance of such a wait is 1 in 100 million.
-   * @param errors Whether an instance goes into quarantine if it has far more errors or time-outs
+   * @param errors Whether an instance goes into quarantine if it has far more errors or timeouts
    *     than the others.
    * @param overload Whether an instance gets fewer calls while they queue up in it.
    */
@@ -440,8 +440,8 @@ public record GossipProperties(
    * Health indicator.
    *
    * @param isolatedStatus Health status while the node has not joined or is isolated.
-   * @param minMembers Number of members, this one included, below which the node counts as
-   *     isolated.
+   * @param minMembers Number of members, this one included, below which health has the
+   *     isolated-status.
    * @param degradedScore Local health score from which the health details call the node degraded.
    */
   public record Health(

@@ -119,7 +119,7 @@ public final class BulkStreams {
             .putShort(MAGIC)
             .put(greeting)
             .flip();
-    // Without a socket nothing is reported, and the caller's time-out ends the attempt.
+    // Without a socket nothing is reported, and the caller's timeout ends the attempt.
     new Bootstrap()
         .group(loop)
         .channelFactory(io.transport().streams())

@@ -67,7 +67,7 @@ final class NoticeReceiver extends ChannelDuplexHandler {
     ctx.fireExceptionCaught(cause);
   }
 
-  /** A stream that this node gives up, after a time-out, was not refused. */
+  /** A stream that this node gives up, after a timeout, was not refused. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
     isOver |= !isBroken;

@@ -25,7 +25,7 @@ enum SocketErrors {
 
     @Override
     boolean isRefused(Throwable cause, Duration waited) {
-      // The class stands for a refusal, and for the time-outs of the kernel and of Netty.
+      // The class stands for a refusal, and for the timeouts of the kernel and of Netty.
       return cause instanceof ConnectException
           && !(cause instanceof ConnectTimeoutException)
           && waited.compareTo(LATEST_REFUSAL) < 0;

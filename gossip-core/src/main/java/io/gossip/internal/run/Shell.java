@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Shell {
 
-  /** Time beyond the leave time-out in which a close waits for the result of the leave. */
+  /** Time beyond the leave timeout in which a close waits for the result of the leave. */
   private static final long LEAVE_SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final Logger log = LoggerFactory.getLogger(Shell.class);
@@ -271,7 +271,7 @@ public final class Shell {
    * Sends this node's state to the other members.
    *
    * @return completes on the I/O thread when all members that can be reached have the state, after
-   *     the leave time-out, or when the node is stopped
+   *     the leave timeout, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> spread() {
     BroadcastProgress progress = new BroadcastProgress();
@@ -285,7 +285,7 @@ public final class Shell {
    * Leaves the cluster. Further calls start nothing new.
    *
    * @return completes on the I/O thread when all members that can be reached know it, after the
-   *     leave time-out, or when the node is stopped
+   *     leave timeout, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> leave() {
     isLeaving = true;

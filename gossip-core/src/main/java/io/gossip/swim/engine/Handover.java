@@ -81,7 +81,7 @@ final class Handover {
     return data.stream().anyMatch(LastingData::lacksSuccessor);
   }
 
-  /** The last third of the leave time-out is for the leave itself. */
+  /** The last third of the leave timeout is for the leave itself. */
   private long patienceNanos() {
     long third = kernel.config.leaveTimeout().toNanos() / 3;
     if (self.isInConflict()) {

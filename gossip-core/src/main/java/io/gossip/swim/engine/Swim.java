@@ -299,7 +299,7 @@ public final class Swim {
 
   /**
    * Sends this member's current state to all members, until all of them have it or the leave
-   * time-out is over: see {@link #isSpreading} and {@link #spreadConfirmed}.
+   * timeout is over: see {@link #isSpreading} and {@link #spreadConfirmed}.
    */
   public void spread(long now) {
     input(now, _ -> spreader.announcement.begin(now, kernel.list.self().newestState(1)));
@@ -308,7 +308,7 @@ public final class Swim {
   /**
    * Hands lasting data over, leaves the cluster and tells the other members. {@link
    * SwimReport.Phase#LEFT} is reached when all reachable ones have confirmed, or after the leave
-   * time-out. Packets are still answered as long as the caller hands them in.
+   * timeout. Packets are still answered as long as the caller hands them in.
    */
   public void leave(long now) {
     input(now, _ -> handover.begin(now));

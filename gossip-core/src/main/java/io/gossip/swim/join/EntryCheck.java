@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class EntryCheck {
 
-  /** It leaves time to answer within the time-out of a join. */
+  /** It leaves time to answer within the timeout of a join. */
   private static final long WAIT_NANOS = 3_000_000_000L;
 
   /** The first list may have been read before the joiner wrote its entry. */

@@ -19,7 +19,7 @@ final class SeedAddresses {
   /** The least time between the beginnings of two such look-ups. Requests wait for the next one. */
   private static final long PAUSE_NANOS = 500_000_000L;
 
-  /** The longest wait for a name server. It leaves time to answer within the time-out of a join. */
+  /** The longest wait for a name server. It leaves time to answer within the timeout of a join. */
   private static final long WAIT_NANOS = 1_500_000_000L;
 
   /** How long an answer counts. So that of a slow name server serves the next request. */

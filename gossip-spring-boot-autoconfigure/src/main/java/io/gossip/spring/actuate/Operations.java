@@ -21,7 +21,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 final class Operations {
 
   /**
-   * How long a request waits until the node has left. Leaving takes less, unless its time-out has
+   * How long a request waits until the node has left. Leaving takes less, unless its timeout has
    * been made longer.
    */
   private static final long LEAVE_WAIT_SECONDS = 10;

@@ -48,7 +48,7 @@ public record JoinWait(
   /**
    * Waits until a node that has been started knows enough members.
    *
-   * @param startedAt the {@link System#nanoTime} from which the time-out counts
+   * @param startedAt the {@link System#nanoTime} from which the timeout counts
    * @throws SeedsUnreachableException if they are not found in time and {@code failFast} is set
    * @throws DuplicateNodeIdException if another process has the same id and {@code failFast} is set
    */

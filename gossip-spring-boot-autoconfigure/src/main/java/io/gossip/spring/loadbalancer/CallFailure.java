@@ -31,7 +31,7 @@ enum CallFailure {
   UNREACHABLE,
   /** The connection broke, or no answer came in time: the instance may be gone. */
   BROKEN,
-  /** The caller itself ended the call, and not because of a time-out. */
+  /** The caller itself ended the call, and not because of a timeout. */
   CANCELLED,
   /** Anything else, such as an error status that an interceptor has made an exception. */
   OTHER;
@@ -70,7 +70,7 @@ enum CallFailure {
     return found;
   }
 
-  /** Returns whether an open connection has failed, and no time-out was the reason. */
+  /** Returns whether an open connection has failed, and no timeout was the reason. */
   static boolean isDropped(@Nullable Throwable thrown) {
     return of(thrown) == BROKEN
         && causes(thrown)
@@ -191,8 +191,8 @@ enum CallFailure {
   }
 
   /**
-   * Returns whether a time-out happened while connecting. {@code HttpURLConnection}, OkHttp and
-   * Jetty use one class for all time-outs, so the place tells: {@code Socket.connect}, or Jetty's
+   * Returns whether a timeout happened while connecting. {@code HttpURLConnection}, OkHttp and
+   * Jetty use one class for all timeouts, so the place tells: {@code Socket.connect}, or Jetty's
    * task {@code ManagedSelector$Connect}.
    */
   private static boolean wasThrownWhileConnecting(Throwable timeout) {

@@ -25,7 +25,7 @@ public final class ClusterRevocations {
    */
   public record Receipt(boolean heldByOthers, boolean stored) {}
 
-  /** Members without the authority's key never confirm, and clients have time-outs. */
+  /** Members without the authority's key never confirm, and clients have timeouts. */
   private static final int CONFIRMATION_SECONDS = 2;
 
   private static final Logger log = LoggerFactory.getLogger(ClusterRevocations.class);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A source with a time-out. An answer that comes later is dropped. Each call has a virtual thread,
+ * A source with a timeout. An answer that comes later is dropped. Each call has a virtual thread,
  * whose interruption also ends a read from a socket.
  */
 final class TimedSource implements RevocationSource {

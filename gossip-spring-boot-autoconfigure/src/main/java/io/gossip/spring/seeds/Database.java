@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs statements, each in a transaction of its own and with a time-out. It leaves the connection
+ * Runs statements, each in a transaction of its own and with a timeout. It leaves the connection
  * as it was, because that may belong to the application's pool.
  */
 final class Database implements AutoCloseable {

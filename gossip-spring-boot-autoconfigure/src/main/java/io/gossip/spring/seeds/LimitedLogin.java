@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
 
 /**
- * A login that ends also if its driver has no {@linkplain LoginTimeouts time-out}. It runs in a
+ * A login that ends also if its driver has no {@linkplain LoginTimeouts timeout}. It runs in a
  * virtual thread, whose interruption closes the socket at which it waits.
  */
 final class LimitedLogin {

@@ -5,7 +5,7 @@ import java.util.Properties;
 
 /**
  * The properties with which a driver gives up a database that accepts the connection and then stays
- * silent. JDBC has such a time-out only for the whole JVM. They act sooner than {@link
+ * silent. JDBC has such a timeout only for the whole JVM. They act sooner than {@link
  * LimitedLogin}, and also where a driver logs in on a thread of its own.
  */
 final class LoginTimeouts {
@@ -18,7 +18,7 @@ final class LoginTimeouts {
 
   private LoginTimeouts() {}
 
-  /** Returns a copy with the time-outs that neither the URL nor the properties name. */
+  /** Returns a copy with the timeouts that neither the URL nor the properties name. */
   static Properties addedTo(Properties given, String url) {
     Properties all = new Properties();
     all.putAll(given);

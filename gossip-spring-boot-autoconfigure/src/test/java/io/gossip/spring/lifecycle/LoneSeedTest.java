@@ -39,7 +39,7 @@ class LoneSeedTest {
   void seedThatHasAskedAllPortsOfItsMachineDoesNotWaitToBeFound() {
     start(true).awaitSearch();
 
-    assertThat(Thread.interrupted()).as("the time-out has ended the wait").isFalse();
+    assertThat(Thread.interrupted()).as("the timeout has ended the wait").isFalse();
     assertThat(seed.phase()).isEqualTo(Phase.ALONE);
   }
 

@@ -161,7 +161,7 @@ class CallFailureTest {
     assertThat(CallFailure.of(one)).isEqualTo(CallFailure.OTHER);
   }
 
-  /** Like that of the reactive gateway, it extends no time-out of the JDK. */
+  /** Like that of the reactive gateway, it extends no timeout of the JDK. */
   private static final class GatewayTimeoutException extends Exception {
     private static final long serialVersionUID = 1;
   }

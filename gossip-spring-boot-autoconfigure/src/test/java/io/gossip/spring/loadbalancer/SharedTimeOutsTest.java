@@ -28,7 +28,7 @@ class SharedTimeOutsTest {
       avoiding.accept(fleet.whileAvoiding);
     }
 
-    assertThat(avoiding.getAverage()).as("one for time-outs lasts 4 s").isLessThan(4 * RATE);
+    assertThat(avoiding.getAverage()).as("one for timeouts lasts 4 s").isLessThan(4 * RATE);
   }
 
   @ParameterizedTest

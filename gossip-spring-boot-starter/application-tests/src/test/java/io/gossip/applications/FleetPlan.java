@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * All that chance decides about a small fleet. Its first member calls, and the others answer.
  *
  * @param library the HTTP client below the client, as Spring Boot names it
- * @param readTimeout {@code null} if the caller sets no time-outs
+ * @param readTimeout {@code null} if the caller sets no timeouts
  * @param audits whether an interceptor writes to a file
  * @param hasWatchdog whether the caller interrupts its long calls when they are overdue
  * @param job where the caller runs a job that outlasts its stop; {@code null} if it has none

@@ -59,7 +59,7 @@ class FleetTest {
 
   /**
    * With a static list, a new process is called at once unless the client is stuck. That ends at a
-   * time-out, so a control whose process starts more slowly shows less of it.
+   * timeout, so a control whose process starts more slowly shows less of it.
    */
   private static final Duration FIRST_PLAIN_CALLS = Duration.ofSeconds(5);
 

@@ -40,7 +40,7 @@ public final class Call {
   public enum Fate {
     /** Nothing is known beyond its end. */
     UNKNOWN,
-    /** An I/O error other than a time-out has ended it. */
+    /** An I/O error other than a timeout has ended it. */
     DROPPED,
     /** It was refused, but perhaps only at the client's own second try. */
     PERHAPS_DROPPED,

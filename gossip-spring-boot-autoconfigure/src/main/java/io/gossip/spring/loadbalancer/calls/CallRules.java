@@ -6,7 +6,7 @@ import java.time.Duration;
  * How the results of calls are used.
  *
  * @param feedback whether instances go into quarantine at all
- * @param errors whether errors and time-outs lead to a quarantine
+ * @param errors whether errors and timeouts lead to a quarantine
  * @param overload whether an overloaded instance loses turns
  * @param quarantine the length of the first quarantine
  * @param minWait how long a call may always wait; zero if waiting calls are not judged

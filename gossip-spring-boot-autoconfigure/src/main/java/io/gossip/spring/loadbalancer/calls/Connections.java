@@ -63,7 +63,7 @@ final class Connections {
    * Counts a broken connection, and returns whether that says nothing about the instance. A reset
    * after the end of a process has the sure bound. With less evidence, only one pool is excused.
    *
-   * @param atOnce whether it was reset, and has not run into a time-out
+   * @param atOnce whether it was reset, and has not run into a timeout
    * @param wasTrial whether the instance is in quarantine already, as after a firewall has
    *     forgotten the connections
    */

@@ -20,7 +20,7 @@ final class InstanceCalls {
 
   static final String GIVEN_UP = "no answer before the caller gave up";
 
-  /** A call that breaks later than this has run into a time-out. */
+  /** A call that breaks later than this has run into a timeout. */
   private static final long RESET_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** The late answers in a row, to calls that were not alone, that show an overload. */
@@ -50,7 +50,7 @@ final class InstanceCalls {
   Failures rejections = new Failures();
   FailureShare timeOuts = new FailureShare();
 
-  /** The calls that were given up after a usual wait: by a tight time-out, or by a user. */
+  /** The calls that were given up after a usual wait: by a tight timeout, or by a user. */
   Failures cancellations = new Failures();
 
   /** Where the last call went; {@code null} before the first one. */
@@ -452,7 +452,7 @@ final class InstanceCalls {
     }
   }
 
-  /** A late error does not show that it was only slow: it may be a time-out in the instance. */
+  /** A late error does not show that it was only slow: it may be a timeout in the instance. */
   private void waitEnded(long now, End end) {
     if (end.hasAnswer() && (end != End.FAILED || !rules.errors())) {
       release(now);

@@ -291,7 +291,7 @@ final class PeerComparison {
     }
     instance.quarantine.begin(now, cause, error);
     if (cause == Cause.FAILURES && hasTimeOuts(instance)) {
-      instance.quarantine.lengthen(now, error); // each trial may cost a whole time-out
+      instance.quarantine.lengthen(now, error); // each trial may cost a whole timeout
     }
   }
 

@@ -26,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Ends the calls that wait for a host that has vanished. Such a host closes no connection, so
- * without a read time-out they would wait for ever. Thread-safe.
+ * without a read timeout they would wait for ever. Thread-safe.
  *
  * <p>Once there is a doubt about an instance, its web port is tried in each round. A host that
  * refuses the connection is not silent: it delivers what its process has sent, and then closes.

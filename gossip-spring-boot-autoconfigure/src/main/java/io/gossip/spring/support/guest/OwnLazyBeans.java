@@ -79,7 +79,7 @@ final class OwnLazyBeans implements ApplicationContextInitializer<ConfigurableAp
           && !beans.containsSingleton(bean);
     }
 
-    /** Tries each bean once, because an attempt may take as long as a time-out. */
+    /** Tries each bean once, because an attempt may take as long as a timeout. */
     private boolean fails(String bean) {
       if (hasFailed.putIfAbsent(bean, false) == null) {
         try {

@@ -57,7 +57,7 @@ public class Caller {
     }
   }
 
-  /** Creates clients with time-outs and all other settings of Spring Boot's properties. */
+  /** Creates clients with timeouts and all other settings of Spring Boot's properties. */
   @Bean
   @LoadBalanced
   @Scope("prototype")

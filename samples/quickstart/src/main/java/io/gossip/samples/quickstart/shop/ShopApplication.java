@@ -34,7 +34,7 @@ public class ShopApplication {
   @LoadBalanced
   @Scope("prototype")
   RestClient.Builder restClientBuilder(RestClientBuilderConfigurer boot) {
-    return boot.configure(RestClient.builder()); // with Boot's time-outs, converters, metrics
+    return boot.configure(RestClient.builder()); // with Boot's timeouts, converters, metrics
   }
 
   /** Creates reactive clients that do the same. */
