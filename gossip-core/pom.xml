@@ -122,6 +122,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- LGPL: only for the simulator's charts, which are not released -->
       <groupId>de.erichseifert.vectorgraphics2d</groupId>
       <artifactId>VectorGraphics2D</artifactId>
       <scope>test</scope>

@@ -98,7 +98,8 @@ public final class Protection {
   }
 
   /**
-   * Replaces the certificates, for streams that begin from now on.
+   * Replaces the certificates, for streams that begin from now on. Open ones stay, so that the
+   * watch links do not all close at once.
    *
    * @throws IllegalStateException if the node was built without TLS
    */

@@ -28,8 +28,9 @@ public interface SeedSource {
   List<SeedEntry> list() throws Exception;
 
   /**
-   * Writes or renews the node's own entry. It is called before each {@link #list}, and at least
-   * once a minute, so entries may expire after two.
+   * Writes or renews the node's own entry. It is called before each {@link #list}, so that of two
+   * nodes that start together, one sees the other. It is called at least once a minute, so entries
+   * may expire after two.
    */
   default void register(SeedEntry self) throws Exception {}
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interrupts an HTTP client that waits for the answer of a lost instance. The thread is the
- * application's, so the interrupt is taken back before any code of the application runs.
+ * application's, so the interrupt is taken back before any code of the application runs: it would
+ * close each file channel that the thread touches.
  */
 final class Interruption {
 
