@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs statements, each in a transaction of its own and with a timeout. It leaves the connection
- * as it was, because that may belong to the application's pool.
+ * Runs statements, each in a transaction of its own and with a timeout. It leaves the connection as
+ * it was, because that may belong to the application's pool.
  */
 final class Database implements AutoCloseable {
 

@@ -87,8 +87,8 @@ public final class GossipSettingsEndpoint {
   }
 
   /**
-   * Returns what the members do with a key. With a timeout it waits for them, and the status is
-   * 409 if one refuses the value and 504 if the time is over.
+   * Returns what the members do with a key. With a timeout it waits for them, and the status is 409
+   * if one refuses the value and 504 if the time is over.
    *
    * @param value the value to wait for; {@code null} for that of the last write
    * @param service {@code null} for all members
