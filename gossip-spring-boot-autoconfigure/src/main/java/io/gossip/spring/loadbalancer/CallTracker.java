@@ -1,6 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.addressee.Addressee;
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.CallLabel;
 import io.gossip.spring.loadbalancer.calls.Callee;
@@ -29,9 +30,17 @@ import org.springframework.http.HttpMethod;
 /** Records the start and the end of each load-balanced call to one service. */
 final class CallTracker implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
+  /**
+   * The members before the gateway for Web MVC chose one. It reports only the address of its
+   * choice, and a member that is gone by then still needs its addressee.
+   */
+  private record BeforeChoice(Map<WebAddress, GossipInstance> members) {}
+
   /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
   static final String ANSWER =
       "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
+
+  private static final String BEFORE_CHOICE = BeforeChoice.class.getName();
 
   private final String service;
   private final Addressee.Cluster cluster;
@@ -70,7 +79,12 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
   }
 
   @Override
-  public void onStart(Request<Object> request) {}
+  public void onStart(Request<Object> request) {
+    Map<String, Object> attributes = Requests.attributes(request);
+    if (RoutedCall.isInGateway(attributes)) {
+      attributes.put(BEFORE_CHOICE, new BeforeChoice(instances.identities().members()));
+    }
+  }
 
   @Override
   public void onStartRequest(Request<Object> request, Response<ServiceInstance> choice) {
@@ -78,19 +92,22 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     if (instance == null || instance.getHost() == null) {
       return;
     }
-    Callee callee = instances.identities().callee(instance);
+    Map<String, Object> attributes = Requests.attributes(request);
     GossipInstance member = instances.identities().memberOf(instance);
+    if (member == null && attributes.get(BEFORE_CHOICE) instanceof BeforeChoice before) {
+      member = before.members.get(WebAddress.of(instance));
+    }
+    Callee callee = instances.identities().callee(instance, member);
     Call call =
         calls.begin(
             callee, request, isOfSession(request, instance), label(request, instance, member));
     Attempt attempt =
         new Attempt(
             calls, call, addresseeOf(member, callee), rules, thrown -> bodyFailed(call, thrown));
-    Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
       attempts.began(attempt);
-    } else if (RoutedCall.isRouted(attributes)) {
+    } else if (RoutedCall.isInGateway(attributes)) {
       new RoutedCall(service, attempt, request, this).addTo(attributes);
     }
   }

@@ -40,7 +40,10 @@ final class InstanceIdentities {
   }
 
   Identity of(ServiceInstance instance) {
-    GossipInstance member = memberOf(instance);
+    return of(instance, memberOf(instance));
+  }
+
+  private static Identity of(ServiceInstance instance, @Nullable GossipInstance member) {
     return member != null ? member.member().identity() : WebAddress.of(instance).identity();
   }
 
@@ -70,16 +73,21 @@ final class InstanceIdentities {
   }
 
   Callee callee(ServiceInstance instance) {
+    return callee(instance, memberOf(instance));
+  }
+
+  Callee callee(ServiceInstance instance, @Nullable GossipInstance member) {
     int port = instance.getPort() > 0 ? instance.getPort() : WebAddress.of(instance).port();
     return new Callee(
-        of(instance),
+        of(instance, member),
         Objects.requireNonNullElse(instance.getServiceId(), service),
         instance.getHost(),
         port);
   }
 
+  /** Returns the members that offer the service now, by address. The map never changes. */
   @SuppressWarnings("ReferenceEquality") // each change creates a new list
-  private Map<WebAddress, GossipInstance> members() {
+  Map<WebAddress, GossipInstance> members() {
     ServiceDirectory directory = services.peek();
     List<GossipInstance> now = directory.instances(service);
     List<GossipInstance> inLanes = directory.instancesInLanes(service);

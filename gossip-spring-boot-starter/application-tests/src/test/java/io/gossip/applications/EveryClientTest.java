@@ -139,6 +139,21 @@ class EveryClientTest {
   }
 
   @Test
+  void theGatewayForWebMvcNamesTheAddresseeOfAMemberThatIsGoneJustAfterItsChoice() {
+    CalledService service = new CalledService(mvcGateway, "held", Source.MEMBERS);
+    services.add(service);
+    service.addAtAddressOf(retrying, "near");
+    CompletableFuture<String> call = service.call();
+    mvcGateway.awaitLine("Holding a call to " + service.name);
+    service.nodes.getFirst().close();
+    service.awaitMembers(0);
+
+    mvcGateway.get("/go-on");
+
+    assertThat(call.join()).startsWith("421 ");
+  }
+
+  @Test
   void aRefusalThatAnInstanceRelaysRepeatsNoPost() {
     HttpRequest.Builder misdirected =
         HttpRequest.newBuilder(URI.create(retrying.url("/order")))

@@ -21,11 +21,12 @@ public record RoutedCall(
 
   static final String ATTRIBUTE = RoutedCall.class.getName();
 
-  private static final String URL = "GatewayServerMvc.gatewayRequestUrl";
+  /** The gateway sets this before it chooses an instance. */
+  private static final String ORIGINAL_URL = "GatewayServerMvc.gatewayOriginalRequestUrl";
 
   /** Returns whether these are the attributes of a request in that gateway. */
-  public static boolean isRouted(Map<String, Object> attributes) {
-    return attributes.get(URL) != null;
+  public static boolean isInGateway(Map<String, Object> attributes) {
+    return attributes.get(ORIGINAL_URL) != null;
   }
 
   /** Adds this call to the attributes. */
