@@ -12,6 +12,7 @@ import io.gossip.spring.node.NodeFactory;
 import io.gossip.spring.node.StreamTlsFactory;
 import io.gossip.spring.node.SwimConfigs;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.swim.SwimConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +33,6 @@ import org.springframework.core.env.Environment;
  */
 final class TemporaryMember implements AutoCloseable {
 
-  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
-
   /** The view of a large cluster arrives in several messages. */
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
@@ -41,6 +40,7 @@ final class TemporaryMember implements AutoCloseable {
   private @Nullable GossipNode node;
   private @Nullable RuntimeException failure;
   private List<String> seeds = List.of();
+  private Duration joinTimeout = Duration.ZERO;
 
   /** Begins to join. If the node cannot start, {@link #instances} says why. */
   TemporaryMember(Environment environment, List<SeedSource> sources) {
@@ -50,6 +50,8 @@ final class TemporaryMember implements AutoCloseable {
       GossipProperties properties = binder.bindOrCreate("gossip", GossipProperties.class);
       refuseCertificates(properties);
       seeds = properties.seeds();
+      SwimConfig swim = SwimConfigs.of(properties, binder);
+      joinTimeout = swim.joinTimeout();
       GossipInstanceProperties noService =
           new Binder().bindOrCreate("gossip.instance", GossipInstanceProperties.class);
       GossipNodeCustomizer ownId = builder -> builder.id("config-client-" + UUID.randomUUID());
@@ -57,7 +59,7 @@ final class TemporaryMember implements AutoCloseable {
           new NodeFactory(properties, noService, environment)
               .withSources(sources)
               .create(
-                  SwimConfigs.of(properties, binder),
+                  swim,
                   seeds,
                   new StreamTlsFactory(properties.ssl(), null),
                   null,
@@ -81,7 +83,7 @@ final class TemporaryMember implements AutoCloseable {
     if (failure != null || started == null) {
       throw Objects.requireNonNull(failure);
     }
-    Duration wait = isFoundElsewhere ? VIEW_TIMEOUT : JOIN_TIMEOUT;
+    Duration wait = isFoundElsewhere ? VIEW_TIMEOUT : joinTimeout;
     if (!await(() -> started.members().members().size() > 1, wait)) {
       throw new IllegalStateException(
           "The cluster could not be searched for the Config Server, because no seed of"
@@ -89,8 +91,9 @@ final class TemporaryMember implements AutoCloseable {
               + String.join(",", seeds)
               + sources.stream().map(each -> " or of " + each.name()).collect(Collectors.joining())
               + " has accepted this application within "
-              + wait.toSeconds()
-              + " s");
+              + wait.toMillis()
+              + " ms"
+              + (isFoundElsewhere ? "" : ". Check that a seed runs, or raise gossip.join.timeout"));
     }
     ServiceInstances instances =
         new ServiceInstances(
