@@ -334,10 +334,21 @@ record FleetPromises(Ledger ledger) {
     return request.isPost
         && request.receivers.isEmpty()
         && ledger.requests().stream()
-            .filter(read -> read.work == Work.LARGE && read.endedAt <= request.endedAt)
+            .filter(read -> read.work == Work.LARGE)
             .filter(read -> request.beganAt - read.endedAt < UNCHECKED_MILLIS)
-            .anyMatch(
-                read -> read.receivers.stream().anyMatch(life -> life.stoppedAt < read.endedAt));
+            .anyMatch(read ->
+                read.receivers.stream()
+                    .filter(life -> life.stoppedAt < read.endedAt)
+                    .anyMatch(life ->
+                        read.endedAt <= request.endedAt || outlastsRestart(read, life, request)));
+  }
+
+  /** A reactive client returns the connection while its reader still works off a buffer. */
+  private boolean outlastsRestart(Request read, Life former, Request request) {
+    return Objects.equals(read.caller, request.caller)
+        && instances()
+            .filter(life -> life.host.equals(former.host))
+            .anyMatch(life -> former.stoppedAt < life.readyAt && life.readyAt < request.beganAt);
   }
 
   /**
