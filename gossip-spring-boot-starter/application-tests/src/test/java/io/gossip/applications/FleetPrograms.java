@@ -75,7 +75,8 @@ final class FleetPrograms {
                       "org.eclipse.jetty:jetty-reactive-httpclient",
                       "org.apache.httpcomponents.core5:httpcore5-reactive"));
         };
-    caller = withLibrariesFor(plan.setup(), 0, caller);
+    // The load outruns a small pool, and Tomcat keeps buffers for each of up to 8,192 connections.
+    caller = withLibrariesFor(plan.setup(), 0, caller).withJvmOptions("-Xms256m", "-Xmx1536m");
     List<String> command = command(caller);
     command.addAll(plan.arguments());
     command.add("--spring.threads.virtual.enabled=" + plan.hasVirtualThreads());
