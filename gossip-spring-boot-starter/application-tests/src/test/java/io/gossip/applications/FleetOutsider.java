@@ -52,8 +52,12 @@ record FleetOutsider(Host host) {
     return wrong;
   }
 
-  /** Asks a member at each port, and returns the lists that are not those of these processes. */
-  List<String> wrongLists(Host member, List<Life> running) {
+  /**
+   * Asks a member at each port, and returns the lists that are not those of these processes.
+   *
+   * @param damped the addresses that the member avoids itself, and so may leave out of DNS
+   */
+  List<String> wrongLists(Host member, List<Life> running, List<String> damped) {
     Set<String> all = set(running.stream(), life -> life.address + ":" + life.service);
     Set<String> stock =
         set(
@@ -71,9 +75,11 @@ record FleetOutsider(Host host) {
     }
     String names = run("dig +tries=1 +time=5 -p 8600 stock.gossip.internal @" + member.address());
     String status = first(DNS_STATUS, names);
+    List<String> listed = find(DNS_ADDRESS, names).toList();
     if (!status.equals(stock.isEmpty() ? "NXDOMAIN" : "NOERROR")
-        || !set(find(DNS_ADDRESS, names), address -> address).equals(stock)) {
-      wrong.add(member + " answers DNS with " + status + find(DNS_ADDRESS, names).toList());
+        || listed.isEmpty() != stock.isEmpty()
+        || !set(Stream.concat(listed.stream(), damped.stream()), each -> each).equals(stock)) {
+      wrong.add(member + " answers DNS with " + status + listed);
     }
     return wrong;
   }

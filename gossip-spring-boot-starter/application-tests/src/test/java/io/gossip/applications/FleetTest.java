@@ -213,7 +213,11 @@ class FleetTest {
     List<Life> running = members.stream().map(FleetMember::life).toList();
     return members.stream()
         .filter(FleetMember::answersOutsiders)
-        .flatMap(member -> fleet.outsider.wrongLists(member.host, running).stream())
+        .flatMap(member ->
+            fleet
+                .outsider
+                .wrongLists(member.host, running, fleet.ledger.dampedBy(member.life()))
+                .stream())
         .toList();
   }
 

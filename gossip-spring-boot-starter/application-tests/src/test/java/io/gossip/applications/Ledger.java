@@ -4,9 +4,12 @@ import io.gossip.lab.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,10 @@ final class Ledger {
     /** When it has received requests. */
     final List<Long> received = new ArrayList<>();
 
+    /** The node ids of the instances that it has damped. */
+    private final Set<String> damped = new HashSet<>();
+
+    private String nodeId = "";
     long readyAt = NEVER;
     boolean isCanary;
     long stoppedAt = NEVER;
@@ -94,6 +101,10 @@ final class Ledger {
     }
   }
 
+  private static final String DAMPING = "is not called because it fails again and again";
+  private static final Pattern DAMPED = Pattern.compile(" (\\S+) \\(stock\\) " + DAMPING);
+  private static final Pattern NODE = Pattern.compile("Gossip node (\\S+) of cluster");
+
   final List<Life> lives = new ArrayList<>();
   final List<Fault> faults = new ArrayList<>();
 
@@ -155,6 +166,15 @@ final class Ledger {
     }
   }
 
+  /** Returns the addresses of the running instances that a member has damped. */
+  synchronized List<String> dampedBy(Life member) {
+    return lives.stream()
+        .filter(life -> life.service.equals(Fleet.STOCK) && life.stoppedBy == null)
+        .filter(life -> member.damped.contains(life.nodeId))
+        .map(life -> life.address)
+        .toList();
+  }
+
   /** Ignores what follows, such as the calls that fail when the fleet is taken down. */
   synchronized void close() {
     isClosed = true;
@@ -162,7 +182,9 @@ final class Ledger {
 
   /** Reads a line of a process's output. The applications' class Ledger writes them. */
   synchronized void read(Life from, String line) {
-    hasDamping |= line.contains("is not called because it fails again and again");
+    NODE.matcher(line).results().forEach(node -> from.nodeId = node.group(1));
+    hasDamping |= line.contains(DAMPING);
+    DAMPED.matcher(line).results().forEach(node -> from.damped.add(node.group(1)));
     String[] words = line.split(" ", 5);
     if (isClosed || words.length < 5 || !words[0].equals("#ledger")) {
       return;
