@@ -8,10 +8,17 @@ final class TimeSpread {
   /** The means of equal instances with mixed calls seldom differ by more than this factor. */
   private static final double BY_CHANCE = 2;
 
+  /** In a mix, fewer than half of the calls are long, so this many in a row are no chance. */
+  private static final int LAST = 10;
+
   private final RecentTime mean = new RecentTime(MEMORY);
   private final RecentTime distance = new RecentTime(MEMORY);
+  private final double[] lastNanos = new double[LAST];
+  private int next;
 
   void add(double tookNanos) {
+    lastNanos[next] = tookNanos;
+    next = (next + 1) % LAST;
     mean.add(tookNanos);
     distance.add(Math.abs(tookNanos - mean.nanos()));
   }
@@ -24,7 +31,20 @@ final class TimeSpread {
     return isWide()
         && other.isWide()
         && mean.nanos() < BY_CHANCE * other.mean.nanos()
-        && other.mean.nanos() < BY_CHANCE * mean.nanos();
+        && other.mean.nanos() < BY_CHANCE * mean.nanos()
+        && !isAlwaysSlowerThan(other)
+        && !other.isAlwaysSlowerThan(this);
+  }
+
+  /** A cold start or a pause looks like a mix for hundreds of calls, and would hide this. */
+  private boolean isAlwaysSlowerThan(TimeSpread other) {
+    double quickest = Double.POSITIVE_INFINITY;
+    double meanOfOther = 0;
+    for (int i = 0; i < LAST; i++) {
+      quickest = Math.min(quickest, lastNanos[i]);
+      meanOfOther += other.lastNanos[i] / LAST;
+    }
+    return quickest > BY_CHANCE * meanOfOther;
   }
 
   private boolean isWide() {

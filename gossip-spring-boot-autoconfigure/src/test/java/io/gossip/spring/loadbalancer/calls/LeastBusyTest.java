@@ -40,6 +40,20 @@ class LeastBusyTest {
   }
 
   @Test
+  void soDoesOneThatSlowsDownSoonAfterAColdStartOfAll() {
+    simulate(traffic -> {
+      traffic.servers.forEach(server -> server.millis = () -> 3_000);
+      traffic.atRate(25, 80);
+      traffic.servers.forEach(server -> server.millis = () -> 30);
+      traffic.atRate(25, 120);
+      traffic.first().millis = () -> 300;
+      traffic.atRate(25, 100);
+      traffic.atRate(25, 400);
+      assertOnlyTheFirstIsAvoided(traffic);
+    });
+  }
+
+  @Test
   void anInstanceWhoseStreamsLastLongerGetsFewerOfThem() {
     simulate(traffic -> {
       traffic.servers.forEach(server -> server.bodyMillis = 1000);
@@ -197,7 +211,6 @@ class LeastBusyTest {
   }
 
   private static void assertOnlyTheFirstIsAvoided(Traffic traffic) {
-
     assertThat(traffic.share(traffic.first())).isPositive().isLessThanOrEqualTo(0.03);
     assertThat(traffic.servers.subList(1, 5))
         .allSatisfy(server -> assertThat(traffic.share(server)).isGreaterThan(0.15));
