@@ -133,6 +133,16 @@ record FleetPlan(
     };
   }
 
+  /**
+   * Returns the time after which the caller ends a call itself, if ever. Spring gives Jetty's
+   * client ten seconds for the whole call by default, and a gateway reports that only as a status
+   * 500.
+   */
+  @Nullable Duration ownTimeout() {
+    boolean isHidden = client == Client.MVC_GATEWAY && library.equals("jetty");
+    return readTimeout == null && isHidden ? Duration.ofSeconds(10) : readTimeout;
+  }
+
   /** Returns the arguments of the caller. */
   List<String> arguments() {
     List<String> settings = new ArrayList<>();

@@ -147,7 +147,7 @@ class FleetTest {
       List<String> misrouted = after(HEALING, () -> promises.misroutedSince(calmSince, routing));
       fleet.ledger.close();
       return new Outcome(
-          promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists, misrouted);
+          promises, promises.brokenOff(plan.ownTimeout()), notCalled, wrongLists, misrouted);
     }
   }
 
