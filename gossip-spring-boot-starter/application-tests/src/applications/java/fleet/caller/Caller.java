@@ -6,11 +6,14 @@ import fleet.Console;
 import fleet.Load;
 import fleet.ThroughRestClient;
 import java.io.IOException;
+import org.eclipse.jetty.io.ByteBufferPool;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.http.client.autoconfigure.reactive.ClientHttpConnectorBuilderCustomizer;
+import org.springframework.boot.http.client.reactive.JettyClientHttpConnectorBuilder;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.boot.webclient.WebClientCustomizer;
@@ -96,6 +99,17 @@ public class Caller {
       WebClient.Builder builder = WebClient.builder();
       boot.orderedStream().forEach(customizer -> customizer.customize(builder));
       return builder;
+    }
+
+    /**
+     * When a connection closes, Jetty 12.1.16 may clear a buffer that it has passed on to another,
+     * whose body then never comes. That is too rare for a control to show it.
+     */
+    @Bean
+    ClientHttpConnectorBuilderCustomizer<JettyClientHttpConnectorBuilder> withoutSharedBuffers() {
+      return jetty ->
+          jetty.withHttpClientCustomizer(
+              each -> each.setByteBufferPool(ByteBufferPool.NON_POOLING));
     }
 
     @Bean
