@@ -103,7 +103,8 @@ public class Caller {
 
     /**
      * When a connection closes, Jetty 12.1.16 may clear a buffer that it has passed on to another,
-     * whose body then never comes. That is too rare for a control to show it.
+     * whose body then never comes. That happens without the starter, but more often with it, and
+     * too rarely for a control to show it.
      */
     @Bean
     ClientHttpConnectorBuilderCustomizer<JettyClientHttpConnectorBuilder> withoutSharedBuffers() {
